@@ -480,3 +480,476 @@ releases:
         name: rehearsal_report
         namespace: null
     release_date: '2026-12-18'
+  0.4.0:
+    changes:
+      breaking_changes:
+      - eaccelerator role - ``auto`` refuses PHP 5.4, where closures crash workers,
+        and versions of eAccelerator that are not known to work on the PHP. Set ``eaccelerator_provider``
+        to ``native`` to go on all the same.
+      - eaccelerator role - eAccelerator itself without ``check_mtime`` needs ``shm_only``
+        or ``allowed_admin_path``. Old scripts were served from the disk even after
+        a restart.
+      - 'ha_web_virtual_services - port 443 is refused unless a site of ``nginx_sites``
+        has ``tls``, or the service has a ``check``. Give a site ``tls``; write ``check:
+        https`` if only the run knows the sites, or ``http: false`` for another daemon.'
+      - 'php role - a size with a unit that PHP does not know is refused: PHP read
+        ``memory_limit: 128MB`` as 128 bytes. Write ``128M``. So is an unknown level
+        in ``error_reporting``.'
+      bugfixes:
+      - A service by firewall mark is reached at ``ha_web_vip`` without a declared
+        virtual router.
+      - A virtual router may list its own interface in ``track_interfaces``.
+      - Interfaces are found where an address has a label, such as ``eth0:0``.
+      - Remedies for IPv6 services, ports of real servers and the monitor's port no
+        longer lead to the opposite error.
+      - The monitor no longer reports a switchover as failed that has worked.
+      - '``site`` prepares every host of the inventory that a service names as a real
+        server, not only those of ``web``. To keep it away from one, write ``{address:
+        ...}`` in place of its name.'
+      - all playbooks - an inventory in which Ansible finds no host is an error that
+        names the source and what is wrong with it. Every play was skipped, and the
+        run ended well. So is a ``--limit`` that leaves out all hosts that a playbook
+        is about.
+      - 'apache role - a document root may be behind a link, such as ``current`` of
+        Capistrano and Deployer: it was 403.'
+      - apache role - addresses with a name that begins with a dot, such as ``/wiki/.NET``,
+        reach the application unless there is such a file.
+      - 'apache role - knows which requests came over TLS: ``%{HTTPS}`` in rewrite
+        rules was always off, ``SERVER_PORT`` was 80, and redirects to a folder led
+        to ``http``.'
+      - 'apache role - loads all modules that Debian''s own Apache loads, so that
+        ``Order``, ``Deny``, passwords and ``DEFLATE`` in an ``.htaccess`` work: they
+        were an error 500. Folders are listed where ``Indexes`` asks for it, and a
+        folder without an index is 403, not 404.'
+      - audit playbook - says ``no answer`` of a unit about which systemd has said
+        nothing, in place of calling it stopped.
+      - audit playbook - shows what it has found before it writes a copy for the monitor's
+        page, which may fail.
+      - drain and restore playbooks, and the monitor's page - work on a director with
+        a full disk, and say so where its file system takes nothing. They ended in
+        a traceback.
+      - drain playbook - changes no director where one of them has a read-only file
+        system.
+      - drain, restore playbooks - work when a director is off, unless it may still
+        send to the server.
+      - eaccelerator role - PHP-FPM of all web servers is no longer reloaded when
+        another one enters or leaves.
+      - 'eaccelerator role - a pool may let its application call ``opcache_reset()``,
+        also the one that serves the control page: ``php_admin_value: {opcache.restrict_api:
+        ''''}``.'
+      - eaccelerator role - builds with gcc 14, and with autoconf 2.69 (``eaccelerator_native.autoconf``).
+        A failed ``configure`` ends the build.
+      - eaccelerator role - each build has its own cache on disk, which the role creates.
+        Changed ``flags`` crashed every request. The first run restarts PHP; ``/var/cache/ha-web-eaccelerator/scripts``
+        can then be removed.
+      - eaccelerator role - figures of an opcode cache that is being emptied were
+        an error 503 until no request used it any more.
+      - eaccelerator role - of two PHPs on a node, one no longer removes the module
+        of the other.
+      - ensure module - ansible-core 2.22 no longer hides words such as ``file`` and
+        ``root`` in all that a run says after the module's first task.
+      - exporter role - the monitor's figures go on when a director's disk is full.
+      - firewall role - lets directors synchronise connections where their first address
+        is not the declared one, and tracks balanced traffic where ``ipvsadm_conntrack``
+        asks for it.
+      - 'ha_web_virtual_services - a port at which the web servers'' nginx speaks
+        TLS is checked over HTTPS, so that ``ports: [80, 443]`` works as it stands.
+        Before, it was checked in plain HTTP, and no server ever entered.'
+      - handover role - a backup director can be a client of the virtual services,
+        for scheduled tasks and monitoring.
+      - ipvs module - a server behind NAT is found by its address and port alone,
+        and a firewall mark's server with a port can be put back.
+      - 'ipvs module - with ``state: present``, what is not said of a service or destination
+        that exists stays as it is. Before, it got the defaults: a server more made
+        ``wlc`` without persistence of a service.'
+      - ipvs_info module and all that read the kernel's table - it is read until it
+        holds still. While keepalived writes, the kernel leaves out services that
+        nobody has touched.
+      - 'ipvsadm role - a director without NAT no longer becomes a router. Directors
+        that were deployed before keep ``net.ipv4.ip_forward=1`` in ``/etc/sysctl.d/60-ha-web-ipvs.conf``:
+        remove the line if nobody uses them as a gateway.'
+      - ipvsadm role - the entry point ``uninstall`` puts back the kernel's time-outs
+        where ``ipvsadm_timeouts`` are set, and does not end there.
+      - 'keepalived role - ``retries: 0`` of a service''s check, an expression ``}``
+        and ``initial`` beyond 254 ended a run in the middle.'
+      - 'keepalived role - a health check with a regular expression that ends in a
+        repetition, such as ``alive: \d+``, could not pass where the answer ends there.
+        One that ends in ``$`` never can, and is refused.'
+      - keepalived role - a health check with several URLs asks for each of them every
+        interval, in place of one after the other. With ``fast_recovery``, which the
+        role set for them, keepalived asked a failed server again without a pause,
+        thousands of times a second, after a reload or where another URL failed than
+        before. A server that shows a wrong page leaves sooner.
+      - keepalived role - a server stays drained when it is renamed, and when a director
+        is replaced or added.
+      - keepalived role - a server that died while keepalived was crashed stayed in
+        the table.
+      - keepalived role - scripts that hang no longer pile up with keepalived 2.2.
+      - 'keepalived role - where endpoints or a sorry server of a service change,
+        keepalived is restarted, VIPs first: a reload left services behind, or ended
+        the process that checks servers.'
+      - monitor role - charts end at the present. They lagged by up to 42 minutes,
+        and were empty on a new cluster.
+      - monitor role - restarts the front after nginx was upgraded.
+      - monitor role - the first user's password is shown with ansible-core 2.22 as
+        well.
+      - nfs - the watcher no longer lets go of a share whose server takes some seconds
+        to restart.
+      - 'nfs role - locks stay with their holders when the NFS server restarts: the
+        storage host delegates no files to clients any more (``fs.leases-enable``
+        is 0).'
+      - nginx no longer takes the ports of services that are not HTTP, such as 25.
+      - 'nginx role - a download of more than a gigabyte from an application is no
+        longer cut where the client is slow: nginx takes up to 16 GiB off the application
+        at once.'
+      - nginx role - a site with TLS alone, on 443, no longer opens port 80 as well.
+      - nginx role - addresses with a name that begins with a dot, such as ``/wiki/.NET``,
+        reach the application unless they are those of a hidden file.
+      - nginx role - applications may send 32 KiB of headers, where more than 4 were
+        answered with 502, and clients lines of 16 KiB, such as their cookies. Sizes
+        that stand in ``nginx_raw`` or in the ``raw`` of a site are kept; those in
+        files of your own in ``/etc/nginx/ha-web.d``, outside a ``server``, must move
+        to ``nginx_raw``.
+      - 'nginx role - files that an ``.htaccess`` or ``access`` of a virtual host
+        protects are no longer shown: nginx did not ask Apache about a file that exists.
+        ``nginx_apache_files: []`` has nginx serve all files, as before.'
+      - 'php role - ``E_ALL & ~E_DEPRECATED``, ``none`` and the like work in ``php_value``
+        and ``php_admin_value`` too: PHP took them for text, and reported no errors
+        at all. ``php_settings`` may hold ``=``, ``;`` and brackets without quotes.
+        A level of errors or a unit that PHP does not know, such as ``128MB``, is
+        refused.'
+      - php role - old sessions on shared storage are removed by a timer. One request
+        in a thousand did it, and with thousands of sessions that took it many seconds.
+        ``lifetime`` holds as before; where you leave it at 1440, sessions stay for
+        a day after their last use.
+      - 'php role - serves the next release within seconds after the link to it has
+        changed: OPcache kept the old one until PHP-FPM was reloaded.'
+      - playbooks - summaries, reports and the monitor's first password are shown
+        line by line under Ansible's default output format.
+      - 'real_server module - refuses to drain a server without which a service with
+        a sorry server loses its quorum: keepalived would remove all others as well.'
+      - site - refuses a VRID that others use before it changes anything. It had changed
+        the web servers first.
+      - site playbook - ``--tags validate`` asks no host; it gathered facts and looked
+        who holds a VIP.
+      - site playbook - a new machine in the place of a web server gets no request
+        before it is deployed.
+      - 'site playbook - a server that enters must answer the first page of its sites
+        as the others do, else the run ends before the directors hear of it: visitors
+        got 403 from a server without the application.'
+      - site playbook - deploys everybody else when a node cannot be reached, and
+        names those that are left. Nothing was deployed before.
+      - site playbook - leaves a node as it is whose disk takes nothing, and reloads
+        daemons after a clock was set back.
+      - site playbook - puts back a web server that an update has left out of the
+        pool because it was cut short.
+      - site playbook - storage is closed to servers that leave after they have been
+        drained, not before.
+      - site playbook - takes back any weight that was set by hand, not only 0.
+      - site playbook - two people who run it at the same time are told.
+      - switchover playbook - works where the inventory has no group C(outside). It
+        failed before anything was moved.
+      - uninstall playbook - does not end at a file that a role names twice, such
+        as eAccelerator's own ini file.
+      - uninstall playbook - where it cannot go on, the services that it has stopped
+        run again.
+      - validate role - an inventory source that Ansible could not read is an error,
+        also where others have hosts. Servers that it declares were taken for removed.
+      major_changes:
+      - 'The unit ``ha-web-keep`` runs on nodes that balance, serve or store. It puts
+        back what other programs take away: VIPs that ``systemd-networkd`` removes
+        whenever it is upgraded, packet rules that go with a ``flush ruleset``, routes
+        that go with a cable, and kernel parameters that a hardened ``sysctl.d`` sets
+        otherwise. See ``docs/networks.md``.'
+      - adopt playbook - turns the ``keepalived.conf`` or ``ldirectord.cf`` of a running
+        pair into an inventory, see ``docs/migrating.md``.
+      - 'nginx, apache and php roles - ``/health`` no longer goes through the application''s
+        virtual host and pool. An ``.htaccess``, a missing document root, or a pool
+        whose workers all wait for a database made all servers fail their checks at
+        once. ``nginx_health_pool: apache`` brings the old way back.'
+      - 'site playbook - a web server whose daemons have something new to read leaves
+        the pool, reads it, and comes back before the next one does. Before, PHP-FPM
+        of all servers was reloaded at once, and all were cold together. ``-e batch=3``
+        has three at once, ``ha_web_reload_in_turn: false`` all of them, as before.'
+      - 'site playbook - directors read in one step what they must have in common:
+        a new VRID, mode, version, interval, password, first address or director.
+        Before, each read it in its turn, and two of them held all VIPs meanwhile.
+        Where a run leaves out a director that would no longer hear the others, it
+        refuses.'
+      - site playbook - ends with an error where a virtual service has no server,
+        and says what the servers answered.
+      minor_changes:
+      - A topology whose services name all their real servers by address needs no
+        group ``web``.
+      - An inventory may hold several clusters. Hosts with the same ``ha_web_vip``,
+        or ``ha_web_cluster``, form one.
+      - Inventories - a variable may look at other hosts by ``hostvars``.
+      - 'Inventories - the controller looks up hosts that have a name and no address.
+        ``real_servers`` and ``clients`` take groups, and several hosts with commas
+        between. Real servers may be written as an address or with a port behind:
+        ``web1:8080``. Words may be in capitals, forwarding may be ``masquerade``
+        or ``gatewaying``, an address may have its prefix length, and ``ports`` may
+        be a single one.'
+      - Mail, DNS, FTP and other servers need no group ``web``. Services have the
+        new keys ``http`` and ``passive_ports``, and FTP is persistent by default.
+      - The collection needs ``ansible-core`` alone, so it installs without Galaxy.
+        If your own playbooks use ``ansible.posix``, install it yourself.
+      - The inventory takes names and ranges of ports, ``address:port``, ``ansible_ssh_host``,
+        a group with a port or weight, and a check in one word.
+      - The variables of all roles are checked before any host is contacted, together
+        with the topology.
+      - Validation warns of direct routing across networks, checks that a port will
+        not answer, variables that nobody reads, and clusters that were merged or
+        share a VRID. The summary ends with notes, such as on PHP sessions.
+      - '``ha_web_failover_mail`` - who gets a mail when VIPs move.'
+      - '``ha_web_keepalived_blocks`` - whole blocks for ``keepalived.conf``.'
+      - '``ha_web_virtual_routers`` - ``peers`` that are not in the inventory, ``src``
+        and ``metric`` of routes.'
+      - '``site`` and ``validate`` check ``php_pools``, ``php_sessions``, ``apache_virtual_hosts``
+        and ``nginx_sites`` before any host is asked, and warn of variables whose
+        names are almost those of the collection.'
+      - all roles - a daemon that has not read its files, because a run was cut short,
+        reads them in the next run.
+      - all_hosts filter - all hosts of the inventory, of which there must be some.
+      - application - ``ha_web_applications`` declares what the web servers run. Sites,
+        virtual hosts, shares and sessions follow from it, and ``site`` gives a new
+        server the release that the others have.
+      - 'audit playbook - compares all that the roles put on a node, with owner, group
+        and mode: also packages, users, directories, programs, and the monitor''s
+        users and secret. Run ``site`` once after the upgrade, then the audit.'
+      - audit playbook, monitor role - name a disk that is full or takes nothing,
+        also one for C(/var/log) alone.
+      - deploy - the new playbook switches all web servers to a new release at one
+        moment, or back. The monitor shows each server's release, and the audit finds
+        one that differs.
+      - documentation - the README is a quick start. ``docs/inventory.md`` is the
+        manual of the inventory, with all keys; ``docs/limits.md`` says what is missing
+        or not tested, ``docs/developing.md`` how to test and release.
+      - eaccelerator role - ``debug`` of eAccelerator itself is 0 unless it is set.
+      - eaccelerator role - the audit compares its files, and the settings that PHP
+        serves with.
+      - eaccelerator role - warns of directives and flags that the version of eAccelerator
+        lacks.
+      - ensure module - has steps for packages, users, groups and kernel parameters,
+        reloads the units that read a file, and can report differences in place of
+        mending them.
+      - exporter role - the collector ``filesystem`` is always on.
+      - exporter role - the new unit C(ha-web-disks) tells of file systems that have
+        turned read-only.
+      - 'ha_web_virtual_services - a service on port 443 without a check is refused
+        where ``nginx_sites`` has no TLS there: browsers would meet plain HTTP.'
+      - 'ipvs module - ``state: removed`` takes back what ``ipvs_info`` has read.'
+      - ipvs module - takes ``tcpfin``, as ``ipvsadm`` and keepalived say it, for
+        ``tcp_fin`` among the ``timeouts``.
+      - ipvs module - takes the words of ``ipvsadm``, keepalived and ldirectord, such
+        as ``masq`` and ``gate``, capitals, and IPv6 addresses in brackets.
+      - ipvs module - tells all arguments that are no numbers at once.
+      - keepalived role - ``ha-web-reset.service`` resets connections to a server
+        that has died, so that clients ask again. They waited for their own time-out.
+      - keepalived role - stops where a firewall keeps a director from hearing the
+        others, before it takes the VIPs too.
+      - monitor role - alerts come from what the monitor finds, in the words of its
+        page. They keep their names, severities and labels, gain the label C(code),
+        and may fire some seconds later. The series ``ha_web:*``, which the rules
+        recorded for themselves, are gone.
+      - monitor role - new alerts for a full disk, a read-only file system, a wrong
+        clock, a certificate that has ended, a service below its quorum, and a monitor
+        that is silent.
+      - nfs - a share may lie on a filer, on GlusterFS or on CephFS (untried). It
+        is mounted on trial before it is deployed.
+      - nfs - a share that gets another server takes its files along. With ``nfs_copy=false``
+        it is mounted as it is.
+      - nfs role - leaves rpcbind and statd alone where a host mounts something of
+        its own by NFSv3. Web servers that share a host name, and lease times that
+        the kernel does not take, are refused.
+      - 'nginx role - Apache serves the files on shared storage, so that nginx does
+        not wait where the storage hangs. Apache gets nine tenths as many requests
+        as it has workers, so that health checks find one free; more are answered
+        with 502. ``nginx_shares: []`` and ``nginx_apache_connections: 0`` bring the
+        old ways back.'
+      - nginx role - the access log is buffered. A line appears up to a second after
+        its request.
+      - validate playbook - checks the inventory and shows the services that it declares,
+        without asking any host.
+      - validate, handover, keepalived roles - hosts may be in both groups, C(directors)
+        and C(web). The smallest cluster has two hosts, and each of them serves alone
+        when the other has failed.
+      release_summary: Applications with releases and rollbacks, shares on filers
+        and GlusterFS that move with their files, several clusters in one inventory,
+        and web servers that reload one at a time. Read the porting guide before you
+        upgrade.
+      security_fixes:
+      - 'apache role - PHP does not run among uploads: in ``/wp-content/uploads``,
+        ``/sites/default/files`` and folders of shared storage. The key ``no_php``
+        of a virtual host names others; ``[]`` lets scripts run everywhere, as before.'
+    fragments:
+    - 0.4.0.yml
+    - alerts.yml
+    - applications.yml
+    - caches-and-sessions.yml
+    - clusters.yml
+    - documentation.yml
+    - eaccelerator.yml
+    - health.yml
+    - in-turn.yml
+    - installing.yml
+    - inventories.yml
+    - inventory-without-hosts.yml
+    - ipvs.yml
+    - keepalived.yml
+    - networks.yml
+    - nfs-locks.yml
+    - nginx_applications.yml
+    - on-call.yml
+    - releases.yml
+    - several-urls.yml
+    - shown-words.yml
+    - steps.yml
+    - storage.yml
+    - two-hosts.yml
+    - uninstall.yml
+    - validate.yml
+    - words.yml
+    modules:
+    - description: Fail where a role would refuse the variables of a host
+      name: declared
+      namespace: ''
+    - description: Build eAccelerator for a PHP 5 on the host
+      name: eaccelerator_build
+      namespace: ''
+    - description: Read what a host exports and mounts by NFS, and what its kernel
+        can
+      name: nfs_info
+      namespace: ''
+    - description: One step of an application's release on a web server
+      name: release
+      namespace: ''
+    - description: Which release all web servers shall have
+      name: release_plan
+      namespace: ''
+    - description: Stop where a virtual service has no server, or does not answer
+      name: serving
+      namespace: ''
+    - description: Try shares before they are mounted, and copy the files of those
+        that move
+      name: shares
+      namespace: ''
+    - description: Create the files that hold drains, live weights and the standby
+        of a director
+      name: track_files
+      namespace: ''
+    objects:
+      role:
+      - description: Give all web servers the same release of each application
+        name: application
+        namespace: null
+    plugins:
+      filter:
+      - description: An inventory from keepalived.conf or ldirectord.cf
+        name: adopted
+        namespace: null
+      - description: All hosts of the inventory, of which there must be some
+        name: all_hosts
+        namespace: null
+      - description: Applications with their defaults, users and shares
+        name: applications
+        namespace: null
+      - description: What a director is to the others
+        name: director
+        namespace: null
+      - description: Who may ask a node for its figures
+        name: exporter_askers
+        namespace: null
+      - description: The exporters of a node
+        name: exporter_daemons
+        namespace: null
+      - description: All that a role may change, by its steps
+        name: footprint
+        namespace: null
+      - description: The web servers behind destinations of an IPVS table
+        name: hosts_of
+        namespace: null
+      - description: The kernel parameters that NAT needs on a director
+        name: ipvs_forwarding
+        namespace: null
+      - description: The kernel modules that virtual services need
+        name: ipvs_modules
+        namespace: null
+      - description: Who may log in to the monitor
+        name: monitor_accounts
+        namespace: null
+      - description: The monitor's secret and first user, as kept or new
+        name: monitor_credentials
+        namespace: null
+      - description: The files of a certificate that is given to the monitor
+        name: monitor_given
+        namespace: null
+      - description: The certificates by which hosts of the monitor know each other
+        name: monitor_trusted
+        namespace: null
+      - description: The hosts that have the same host name as one
+        name: namesakes
+        namespace: null
+      - description: What a host needs to mount its shares
+        name: nfs_client
+        namespace: null
+      - description: The exports that are declared no more, and can stay for a while
+        name: nfs_former
+        namespace: null
+      - description: A host's part in the move of shares
+        name: nfs_moves
+        namespace: null
+      - description: The kernel parameters for listening at addresses that another
+          host holds
+        name: nonlocal_bind
+        namespace: null
+      - description: Variables of the cluster in PHP's words
+        name: php_cluster_settings
+        namespace: null
+      - description: Who runs the pools, without their directives, which may hold
+          secrets
+        name: php_identities
+        namespace: null
+      - description: The packages of PHP
+        name: php_packages
+        namespace: null
+      - description: Settings of PHP as php.ini has them
+        name: php_settings
+        namespace: null
+      - description: Text in the form that Ansible shows line by line
+        name: readable
+        namespace: null
+      - description: Which directors could take the VIPs of one
+        name: readiness
+        namespace: null
+      - description: The kernel parameters that keep VIPs out of ARP
+        name: realserver_arp
+        namespace: null
+      - description: What a real server needs for VIPs, NAT and tunnels
+        name: realserver_needs
+        namespace: null
+      - description: When all web servers switch to a release
+        name: release_moment
+        namespace: null
+      - description: What has failed on which web servers
+        name: release_problems
+        namespace: null
+      - description: Who takes the VIPs of a director that leaves
+        name: successors
+        namespace: null
+      - description: The normalised topologies of all clusters of an inventory
+        name: topologies
+        namespace: null
+      - description: The VIPs that a director holds
+        name: vips_held
+        namespace: null
+      - description: Which VRIDs strangers use already
+        name: vrid_errors
+        namespace: null
+      - description: Where a director speaks VRRP
+        name: vrrp_places
+        namespace: null
+      - description: A variable of another role, with what applications add to it
+        name: with_applications
+        namespace: null
+    release_date: '2026-12-25'
