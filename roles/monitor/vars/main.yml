@@ -109,7 +109,7 @@ __monitor_role:
   groups: [prometheus]
 
 # That of the collection.
-__monitor_version: 0.4.0
+__monitor_version: 0.5.0
 
 # Who has the page, and who takes part: all directors besides.
 __monitor_pages: "{{ ha_web_topology.monitor.hosts }}"
