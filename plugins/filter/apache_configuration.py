@@ -34,8 +34,8 @@ RETURN = r"""
 _value:
   description:
     - C(listen), the addresses and ports; C(over_tls), the one of them where Apache is asked over TLS; C(virtual_hosts),
-      each with all its keys, C(php_socket) and C(endpoints); C(mpm), its settings; C(pools), the sockets of those that
-      virtual hosts name.
+      each with all its keys, C(php_socket), C(endpoint), its address and port, and C(endpoints), that and the one for
+      TLS; C(mpm), its settings; C(pools), the sockets of those that virtual hosts name.
   type: dict
 """
 
@@ -57,7 +57,9 @@ def apache_configuration(values: Mapping[str, Any]) -> dict[str, Any]:
     return {
         "listen": list(dict.fromkeys(one for listed in endpoints for one in listed)),
         "over_tls": over_tls,
-        "virtual_hosts": [{**asdict(host), "endpoints": listed} for host, listed in zip(hosts, endpoints)],
+        "virtual_hosts": [
+            {**asdict(host), "endpoint": host.endpoint, "endpoints": listed} for host, listed in zip(hosts, endpoints)
+        ],
         "mpm": _apache.mpm(read.get("mpm")),
         "pools": {host.php_pool: host.php_socket for host in hosts if host.php_pool},
     }
