@@ -26,7 +26,7 @@ options:
     type: dict
     default: {}
   state:
-    description: The step to take. A move takes all five, in this order.
+    description: The step to take. A move takes the first five, in this order.
     type: str
     default: tried
     choices:
@@ -35,6 +35,7 @@ options:
       sealed: Makes the old shares read-only, and waits for who still writes. On all hosts.
       complete: Copies what has changed since. On one host.
       switched: Mounts what the units say by now, in the place of the sealed shares. On all hosts.
+      abandoned: Ends an unfinished copy on shares that go into use as they are.
   timeout:
     description: Seconds to wait for who still writes.
     type: int
@@ -65,7 +66,7 @@ moving:
 """
 
 import time
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
@@ -109,22 +110,27 @@ def _copy(module: AnsibleModule, stack: ExitStack, mount: Mount) -> bool:
             raise ShareError(f"the old {error} Or go on without its files: -e nfs_copy=false.") from error
         module.warn(f"No files were copied to {mount['source']}, as the old {error}")
         return False
-    if not mirror.begin(old, new):
+    source = mounts.deployed(mount)["source"]
+    if not mirror.begin(old, new, source):
         module.warn(f"No files were copied to {mount['source']}: it has files of all their names.")
         return False
     began = time.monotonic()
-    mirror.mirror(old, new, last=False)
+    mirror.mirror(old, new, source, last=False)
     if time.monotonic() - began > _LONG_S:
-        mirror.mirror(old, new, last=False)
+        mirror.mirror(old, new, source, last=False)
     return True
 
 
 def _complete(module: AnsibleModule, stack: ExitStack, mount: Mount) -> mirror.Folder:
-    new = _open(module, stack, mount, _secret(module, mount))
-    if mirror.MARK not in new.entries():
-        raise ShareError(f"{mount['source']} is no unfinished copy any more. See who else moves it.")
-    mirror.mirror(_open(module, stack, mounts.deployed(mount)), new, last=True)
+    new, before = _open(module, stack, mount, _secret(module, mount)), mounts.deployed(mount)
+    mirror.mirror(_open(module, stack, before), new, before["source"], last=True)
     return new
+
+
+def _abandon(module: AnsibleModule, stack: ExitStack, mount: Mount) -> None:
+    # The share goes into use even if it cannot be written. A mark that stays still protects what it does not list.
+    with suppress(ShareError, OSError):
+        mirror.finish(_open(module, stack, mount, _secret(module, mount)))
 
 
 def main() -> None:
@@ -136,7 +142,7 @@ def main() -> None:
             "state": {
                 "type": "str",
                 "default": "tried",
-                "choices": ["tried", "copied", "sealed", "complete", "switched"],
+                "choices": ["tried", "copied", "sealed", "complete", "switched", "abandoned"],
             },
             "timeout": {"type": "int", "default": 30},
         },
@@ -153,6 +159,8 @@ def main() -> None:
                     mounts.wait_for_writers(mount["path"], module.params["timeout"])
                 elif state == "switched":
                     mounts.switch(module.run_command, mount)
+                elif state == "abandoned":
+                    _abandon(module, stack, mount)
                 elif state == "complete":
                     complete.append(_complete(module, stack, mount))
                 elif _try(module, mount) if state == "tried" else _copy(module, stack, mount):

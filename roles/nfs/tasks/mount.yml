@@ -26,6 +26,13 @@
   ansible.builtin.include_tasks: move.yml
   when: nfs_copy | bool and __nfs_tried.moving | default([]) | length > 0
 
+- name: End an unfinished copy on shares that are taken as they are
+  lvs.ha_web.shares:
+    mounts: "{{ __nfs_client.mounts | selectattr('name', 'in', __nfs_tried.moving) }}"
+    secrets: "{{ nfs_secrets }}"
+    state: abandoned
+  when: not nfs_copy | bool and __nfs_tried.moving | default([]) | length > 0
+
 - name: Keep the watcher from mounting again what is about to go
   ansible.builtin.systemd_service:
     name: ha-web-storage
