@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 """Runs in a director: say when it speaks as master, holds the VIP, and changes its IPVS table.
 
-    python3 watch_director.py VIP VRID SECONDS
+    python3 watch_director.py VIP VRID SECONDS EVERY
 
 Output is one JSON object a line: first ``{"pid"}``, then ``{"at", "event", "detail"}``, where ``at``
 is the wall clock in seconds and ``event`` one of
@@ -13,7 +13,7 @@ is the wall clock in seconds and ``event`` one of
     table    the lines of the IPVS table with a weight above 0 changed; detail is
              ``{"SERVICE": ["ADDRESS:PORT", ...]}``, first that of the start
 
-SIGTERM ends it; it ends by itself after SECONDS.
+SIGTERM ends it; it ends by itself after SECONDS. It reads the table at least once in EVERY seconds.
 """
 
 from __future__ import annotations
@@ -37,7 +37,6 @@ _VRRP = 112
 _RTMGRP_ADDRESSES = 0x10 | 0x100  # of IPv4 and of IPv6
 _RTM_NEWADDR, _RTM_DELADDR = 20, 21
 _IFA_ADDRESS, _IFA_LOCAL = 1, 2
-_TABLE_EVERY = 0.02  # seconds
 
 # tcpdump -dd 'ip proto 112 or ip6 proto 112', from the network header on: all else would cost a
 # director that forwards thousands of packets a second its processor.
@@ -142,7 +141,7 @@ class Watch:
         """End soon."""
         self._stopped = True
 
-    def run(self, seconds: float) -> None:
+    def run(self, seconds: float, every: float) -> None:
         """Watch for ``seconds`` or until stopped."""
         selector = selectors.DefaultSelector()
         selector.register(self._adverts, selectors.EVENT_READ, self._on_advert)
@@ -150,7 +149,7 @@ class Watch:
         end = time.monotonic() + seconds
         while not self._stopped and time.monotonic() < end:
             self._look_at_table()
-            for key, _events in selector.select(_TABLE_EVERY):
+            for key, _events in selector.select(every):
                 key.data()
 
     def _on_advert(self) -> None:
@@ -173,12 +172,12 @@ class Watch:
 
 
 def main() -> None:
-    """Run with the command line's VIP, VRID and SECONDS."""
-    vip, vrid, seconds = sys.argv[1:]
+    """Run with the command line's VIP, VRID, SECONDS and EVERY."""
+    vip, vrid, seconds, every = sys.argv[1:]
     watch = Watch(vip, int(vrid))
     signal.signal(signal.SIGTERM, lambda *_: watch.stop())
     print(json.dumps({"pid": os.getpid()}), flush=True)
-    watch.run(float(seconds))
+    watch.run(float(seconds), float(every))
 
 
 if __name__ == "__main__":

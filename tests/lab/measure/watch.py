@@ -32,7 +32,8 @@ class Event(NamedTuple):
 class Watch:
     """What the directors do for as long as the ``with`` block lasts."""
 
-    def __init__(self, cluster: Cluster) -> None:
+    def __init__(self, cluster: Cluster, longest: float = _LONGEST_S, tables_every: float = 0.02) -> None:
+        self._times = (longest, tables_every)
         self._cluster = cluster
         self._router = cluster.router
         self._events: list[Event] = []
@@ -51,7 +52,7 @@ class Watch:
 
     def attach(self, node: str) -> None:
         """Watch a director, from its boot on where it has just got its power back."""
-        arguments = (self._cluster.vip, self._router["vrid"], _LONGEST_S)
+        arguments = (self._cluster.vip, self._router["vrid"], *self._times)
         program = NodeProgram(self._cluster, node, _PROGRAM, arguments, partial(self._take, node))
         self._programs.append(program)
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# The smallest cluster of both address families, one director of each release of keepalived.
+# The smallest cluster of both address families with storage, one director of each release of keepalived.
 ---
 all:
   children:
@@ -12,21 +12,20 @@ all:
       hosts:
         web1: {ansible_host: ha-web-changes-web1, lab_number: 21}
         web2: {ansible_host: ha-web-changes-web2, lab_number: 22}
-        web3: {ansible_host: ha-web-changes-web3, lab_number: 23}
+    storage:
+      hosts:
+        store1: {ansible_host: ha-web-changes-store1, lab_number: 31, lab_volumes: [/srv/ha-web/exports]}
     outside:
       hosts:
         client: {ansible_host: ha-web-changes-client, lab_number: 50}
   vars:
     ansible_connection: docker
-    ansible_python_interpreter: /usr/bin/python3
+    # All nodes share one processor: what serves goes before what deploys.
+    ansible_python_interpreter: /usr/bin/nice -n 19 /usr/bin/python3
     ha_web_address: 10.90.3.{{ lab_number }}
     ha_web_address6: fd00:90:3::{{ lab_number }}
-    ha_web_virtual_services:
-      - {name: web, address: 10.90.3.100}
-      # So that nginx listens to both.
-      - {name: six, address: "fd00:90:3::100"}
+    ha_web_vip: 10.90.3.100
     ha_web_monitor: false
-    ha_web_reload_in_turn: false
     keepalived_listen: 0
     keepalived_drain_timeout: 2
     lab_name: ha-web-changes
