@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The controller's half of the module release: it sends the archive, and takes the time."""
+"""The controller's half of the module release: it sends and fetches the archive, and takes the time."""
 
 from __future__ import annotations
 
@@ -20,9 +20,7 @@ class ActionModule(ActionBase):
         given, began = dict(self._task.args), time.time()
         host = self._task.delegate_to or (task_vars or {})["inventory_hostname"]
         try:
-            if given.get("archive") and not self._task.check_mode:
-                given["archive"] = self._send(given["archive"])
-            result = self._execute_module(module_name="lvs.ha_web.release", module_args=given, task_vars=task_vars)
+            result = self._step(given, task_vars)
         except AnsibleConnectionFailure:
             raise
         except AnsibleError as error:
@@ -32,8 +30,15 @@ class ActionModule(ActionBase):
             self._remove_tmp_path(self._connection._shell.tmpdir)
         return {**result, "host": host, "began": began, "ended": time.time()}
 
-    def _send(self, archive: str) -> str:
-        folder = self._connection._shell.tmpdir or self._make_tmp_path()
-        there: str = self._connection._shell.join_path(folder, "release.tar.gz")
-        self._transfer_file(archive, there)
-        return there
+    def _step(self, given: dict[str, Any], task_vars: dict[str, Any] | None) -> dict[str, Any]:
+        """The archive travels as a file: with become, the module fetch would hold all of it in memory."""
+        here, fetches = "" if self._task.check_mode else given.get("archive"), given["step"] == "fetch"
+        if here:
+            folder = self._connection._shell.tmpdir or self._make_tmp_path()
+            given = {**given, "archive": self._connection._shell.join_path(folder, "release.tar.gz")}
+        if here and not fetches:
+            self._transfer_file(here, given["archive"])
+        result: dict[str, Any] = self._execute_module("lvs.ha_web.release", given, task_vars=task_vars)
+        if here and fetches and not result.get("failed"):
+            self._connection.fetch_file(given["archive"], here)
+        return result

@@ -6,7 +6,9 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict
+from itertools import chain
 from pathlib import Path
 from tempfile import mkdtemp
 from typing import Any
@@ -15,7 +17,8 @@ from ansible import constants
 from ansible.plugins.action import ActionBase
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, ReleaseError
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._release.plan import findings, plan
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._release.moves import moves
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._release.plan import Seen, agreed, findings, plan
 
 
 class ActionModule(ActionBase):
@@ -26,16 +29,29 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         super().run(tmp, task_vars)
         given = plain(self._task.args)
-        plans, found = [], []
-        for name, values in json.loads(given["applications"]).items():
-            seen = {one["host"]: one["seen"][name] for one in given["answers"] if "seen" in one}
-            if given["wanted"] == "audit":
-                found += [one for host in given["hosts"] for one in findings(name, seen, host)]
-                continue
-            # Ansible removes it when it ends.
-            folder = Path(mkdtemp(dir=constants.DEFAULT_LOCAL_TMP))
-            try:
-                plans.append(asdict(plan(Application(**values), given["wanted"], seen, given["hosts"], folder)))
-            except ReleaseError as error:
-                return {"failed": True, "msg": f"{name}: {error} Nothing was changed."}
-        return {"changed": False, "plans": plans, "said": {"problems": found}}
+        applications = [Application(**values) for values in json.loads(given["applications"]).values()]
+        answers = {one["host"]: one["seen"] for one in given["answers"] if "seen" in one}
+        names = {name for said in answers.values() for name in said}
+        seen = {name: {host: said[name] for host, said in answers.items() if name in said} for name in names}
+        if given["wanted"] == "audit":
+            found = (findings(one.name, seen[one.name], host) for one in applications for host in given["hosts"])
+            return {"changed": False, "plans": [], "said": {"problems": list(chain.from_iterable(found))}}
+        try:
+            return {"changed": False, "plans": list(_plans(applications, seen, given))}
+        except ReleaseError as error:
+            return {"failed": True, "msg": f"{error} Nothing was changed."}
+
+
+def _plans(
+    applications: Sequence[Application], seen: Mapping[str, Seen], given: Mapping[str, Any]
+) -> Iterator[dict[str, Any]]:
+    wanted, copy = given["wanted"], given.get("copy")
+    moving = {} if copy is False else moves(applications, {name: list(one.values()) for name, one in seen.items()})
+    for one in applications:
+        # Ansible removes it when it ends.
+        folder = Path(mkdtemp(dir=constants.DEFAULT_LOCAL_TMP))
+        try:
+            its = agreed(moving.get(one.name, []), wanted, copy, given.get("absent", []))
+            yield asdict(plan(one, wanted, seen[one.name], given["hosts"], folder, moves=its))
+        except ReleaseError as error:
+            raise ReleaseError(f"{one.name}: {error}") from None

@@ -20,21 +20,29 @@ options:
       - V(look) tells what the server has. V(prepare) unpacks and warms a release, V(hold) has requests wait, V(once)
         runs the application's command, V(switch) sets the moment, and V(finish) waits for it and tidies up.
       - Before the switch, V(abort) leaves all as it was.
+      - V(fetch) brings the archive of a server that has it to the controller.
+      - Where folders move, V(begin) checks and records that, and V(copy) copies their files.
+      - After a server's reload, V(settle) takes back what is no longer declared. V(close) ends a run of all servers.
     type: str
-    choices: [look, prepare, hold, once, switch, finish, abort]
+    choices: [look, fetch, begin, copy, prepare, hold, once, switch, finish, abort, settle, close]
     required: true
   applications:
     description: Of P(lvs.ha_web.applications#filter).
     type: str
     required: true
+  declared:
+    description: The names of all applications of the inventory, where O(applications) has only some.
+    type: list
+    elements: str
+    default: []
   plan:
-    description: One of M(lvs.ha_web.release_plan), for all steps but the first.
+    description: One of M(lvs.ha_web.release_plan), for all steps but V(look), V(settle) and V(close).
     type: dict
   archive:
-    description: The release on the controller, for a server that lacks it.
+    description: The release on the controller, to be sent to a server that lacks it, or to be fetched.
     type: str
-  seeds:
-    description: Whether this server fills empty shared folders with what the release has there.
+  leads:
+    description: Whether this server fills empty shared folders with what the release has there, and runs the command.
     type: bool
     default: false
   moment:
@@ -42,7 +50,7 @@ options:
     type: dict
 attributes:
   action:
-    description: Sends the archive.
+    description: Sends and fetches the archive.
     support: full
   check_mode:
     description: Only looks.
@@ -78,35 +86,69 @@ switched:
 
 import json
 import os
+import shutil
 import time
 from collections.abc import Mapping
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, ReleaseError
-from ansible_collections.lvs.ha_web.plugins.module_utils._application.node import Node
+from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import (
+    HOMES,
+    Application,
+    Move,
+    ReleaseError,
+)
+from ansible_collections.lvs.ha_web.plugins.module_utils._application.node import Node, undeclared
 
-STEPS = ["look", "prepare", "hold", "once", "switch", "finish", "abort"]
+OF_A_PLAN = ["fetch", "begin", "copy", "prepare", "hold", "once", "switch", "finish", "abort"]
+STEPS = ["look", *OF_A_PLAN, "settle", "close"]
 
 
 def take(node: Node, given: Mapping[str, Any]) -> dict[str, Any]:
-    """Take a step that changes something, and return what it tells."""
+    """Take a step of a plan, and return what it tells."""
     step, plan, moment = given["step"], given["plan"], given["moment"]
     # A clock that is wrong costs no more than the lead.
     delay = min(max(moment["at"] - time.time(), 0), moment["lead"]) if moment else 0
-    if step == "prepare":
-        node.prepare(plan, given["archive"], given["seeds"])
+    if step == "fetch":
+        # Into the private folder of the user who has logged in.
+        shutil.copyfile(plan["held"], given["archive"])
+    elif step == "begin":
+        return {"changed": node.folders.begin([Move(**one) for one in plan["moves"]])}
+    elif step == "copy":
+        return {"changed": node.folders.copy() > 0}
+    elif step == "prepare":
+        node.prepare(plan, given["archive"], given["leads"])
     elif step == "hold":
         node.hold(plan)
     elif step == "once":
         return {"output": node.once(plan)}
     elif step == "switch":
-        node.switch(delay)
+        node.switch(plan, delay)
     elif step == "finish":
         return {"switched": node.finish(plan, delay)}
     else:
         node.abort(plan)
     return {}
+
+
+def run(given: Mapping[str, Any], check_mode: bool) -> dict[str, Any]:
+    """Return the module's result."""
+    step = given["step"]
+    nodes = {name: Node(Application(**one)) for name, one in json.loads(given["applications"]).items()}
+    others = dict(undeclared(HOMES, [*nodes, *given["declared"]]))
+    if step == "look":
+        seen = {name: node.look() for name, node in nodes.items()}
+        # A new application may be an old one under another name.
+        renamed = others if not all(one["in_service"] for one in seen.values()) else {}
+        return {"seen": {**seen, **{name: node.in_service() for name, node in renamed.items()}}}
+    if step in OF_A_PLAN:
+        return {"changed": True, **({} if check_mode else take(nodes[given["plan"]["name"]], given))}
+    if check_mode:
+        return {}
+    if step == "settle":
+        return {"changed": bool([node for node in nodes.values() if node.settle()])}
+    closed, retired = [one for one in nodes.values() if one.close()], [one for one in others.values() if one.retire()]
+    return {"changed": bool(closed or retired)}
 
 
 def main() -> None:
@@ -115,21 +157,18 @@ def main() -> None:
         {
             "step": {"type": "str", "choices": STEPS, "required": True},
             "applications": {"type": "str", "required": True, "no_log": True},
+            "declared": {"type": "list", "elements": "str", "default": []},
             "plan": {"type": "dict"},
             "archive": {"type": "str"},
-            "seeds": {"type": "bool", "default": False},
+            "leads": {"type": "bool", "default": False},
             "moment": {"type": "dict"},
         },
-        required_if=[("step", step, ["plan"]) for step in STEPS[1:]],
+        required_if=[("step", step, ["plan"]) for step in OF_A_PLAN],
         supports_check_mode=True,
     )
-    given = module.params
-    nodes = {name: Node(Application(**one)) for name, one in json.loads(given["applications"]).items()}
     umask = os.umask(0o022)
     try:
-        if given["step"] == "look":
-            module.exit_json(seen={name: node.look() for name, node in nodes.items()})
-        module.exit_json(changed=True, **({} if module.check_mode else take(nodes[given["plan"]["name"]], given)))
+        module.exit_json(**run(module.params, module.check_mode))
     except (ReleaseError, OSError) as error:
         module.fail_json(msg=str(error))
     finally:

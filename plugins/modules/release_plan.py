@@ -35,6 +35,14 @@ options:
     type: str
     choices: [same, new, former, audit]
     required: true
+  copy:
+    description: Whether files follow a folder that gets another place. Without it such a change is refused.
+    type: bool
+  absent:
+    description: The web servers that are not in the run. Files do not move without them.
+    type: list
+    elements: str
+    default: []
 extends_documentation_fragment:
   - lvs.ha_web.read_only
 """

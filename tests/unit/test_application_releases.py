@@ -4,7 +4,9 @@
 
 from __future__ import annotations
 
+import json
 import os
+import shutil
 import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor, wait
@@ -13,22 +15,37 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.module_utils._application import gate, php
-from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, ReleaseError
-from ansible_collections.lvs.ha_web.plugins.module_utils._application.node import Node
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._release.plan import findings, plan
+from ansible_collections.lvs.ha_web.plugins.module_utils._application import folders, gate, php
+from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, Move, ReleaseError
+from ansible_collections.lvs.ha_web.plugins.module_utils._application.node import Node, undeclared
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._release.moves import moves
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._release.plan import agreed, findings, plan
 
 
 class Servers:
     """Each has a letter for its name."""
 
     def __init__(self, folder: Path) -> None:
-        self.folder, self.source = folder, folder / "shop"
+        self.folder, self.source, self.name = folder, folder / "shop", "shop"
+        self.copy: bool | None = None
         self.source.mkdir()
         self.keys: dict[str, Any] = {"user": folder.owner(), "group": folder.group(), "hold": ["/"], "warm": ["/page"]}
 
     def application(self, host: str) -> Application:
-        return Application("shop", f"{self.folder}/{host}", f"{self.folder}/{host}.gate", str(self.source), **self.keys)
+        home, gate = f"{self.folder}/{host}/{self.name}", f"{self.folder}/{host}.gate"
+        return Application(self.name, home, gate, str(self.source), **self.keys)
+
+    def home(self, host: str = "a") -> Path:
+        return Path(self.application(host).home)
+
+    def share(self, name: str) -> str:
+        (self.folder / "shares" / name).mkdir(parents=True, exist_ok=True)
+        return str(self.folder / "shares" / name)
+
+    def moves(self, host: str, wanted: str) -> list[Move]:
+        seen = {name: [node.in_service()] for name, node in undeclared(f"{self.folder}/{host}", [self.name])}
+        found = moves([self.application(host)], {**seen, self.name: [self.node(host).look()]})[self.name]
+        return [] if self.copy is False else list(agreed(found, wanted, self.copy, []))
 
     def node(self, host: str) -> Node:
         return Node(self.application(host))
@@ -42,7 +59,23 @@ class Servers:
         return asdict(plan(self.application("a"), wanted, self.seen(hosts), hosts, self.folder))
 
     def deploy(self, wanted: str, page: str = "", hosts: str = "ab") -> dict[str, Any]:
+        made = self.begin(wanted, page, hosts)
+        self.close(hosts if wanted == "same" else "")
+        return made
+
+    def close(self, hosts: str = "ab") -> None:
+        for host in hosts:
+            self.node(host).close()
+            for _name, node in undeclared(f"{self.folder}/{host}", [self.name]):
+                node.retire()
+
+    def begin(self, wanted: str, page: str = "", hosts: str = "ab") -> dict[str, Any]:
+        """All that comes before the daemons are reloaded."""
         made = self.plan(wanted, page, hosts)
+        for host, found in {host: self.moves(host, wanted) for host in hosts}.items():
+            self.node(host).folders.begin(found)
+        for host in hosts:
+            self.node(host).folders.copy()
         archive = self.application(made["holder"]).archive(made["release"]) if made["holder"] else made["archive"]
         nodes = list(map(self.node, made["switching"]))
         try:
@@ -57,17 +90,19 @@ class Servers:
                 node.abort(made)
             raise
         for node in nodes:
-            node.switch(0)
+            node.switch(made, 0)
             node.finish(made, 0)
         return made
 
     def read(self, path: str = "page", hosts: str = "ab") -> str:
-        return "".join((self.folder / host / "current" / path).read_text() for host in hosts)
+        return "".join((self.home(host) / "current" / path).read_text() for host in hosts)
 
 
 @pytest.fixture
 def servers(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Servers:
     monkeypatch.setattr(php, "_HEALTH", str(tmp_path / "no.sock"))
+    # To mount takes root. The soaks changes and applications have real shares.
+    monkeypatch.setattr(folders, "is_mounted", lambda path: not os.path.exists(f"{path}.unmounted"))
     made = Servers(tmp_path)
     made.deploy("same", "1")
     return made
@@ -147,7 +182,7 @@ def test_files_follow_the_inventory(servers: Servers) -> None:
     servers.keys["files"] = {"etc/key": "ä\r"}
     assert [one["words"] for one in findings("shop", servers.seen(), "a")] == ["etc/key is not as declared"]
     assert not servers.deploy("same")["switching"]
-    assert (servers.folder / "b/current/etc/key").stat().st_mode & 0o777 == 0o640
+    assert (servers.home("b") / "current/etc/key").stat().st_mode & 0o777 == 0o640
     assert not servers.deploy("same")["working"]
 
 
@@ -174,7 +209,7 @@ def test_request_waits_and_gets_the_new_release(servers: Servers) -> None:
         waiting = pool.submit(request)
         assert not wait([waiting], 0.2).done
         told = time.time()
-        node.switch(0.5)
+        node.switch(made, 0.5)
         assert waiting.result(30) == "2"
     assert node.finish(made, 0) > told + 0.4
 
@@ -185,3 +220,247 @@ def test_gate_opens_without_the_controller(tmp_path: Path, monkeypatch: pytest.M
     gate.close(str(tmp_path / "gate"))
     subprocess.run(["sh", "-c", ": <gate"], cwd=tmp_path, check=True, timeout=30)
     assert time.monotonic() > began + 1
+
+
+def write(folder: Path | str, files: dict[str, str]) -> None:
+    for name, content in files.items():
+        Path(folder, name).parent.mkdir(parents=True, exist_ok=True)
+        Path(folder, name).write_text(content)
+
+
+def listed(folder: Path | str) -> dict[str, str]:
+    return {str(one.relative_to(folder)): one.read_text() for one in Path(folder).rglob("*") if one.is_file()}
+
+
+def test_what_is_no_longer_declared_is_taken_back_from_all_releases(servers: Servers) -> None:
+    write(servers.source, {".env": "shipped", "var/readme": "shipped"})
+    servers.keys.update(files={"adminer.php": "<?php", ".env": "secret"}, local=["var"])
+    servers.deploy("same")
+    servers.deploy("new", "2")
+    write(servers.home() / "current", {"var/log": "written", "by-hand": "stays"})
+    servers.keys.update(files={}, local=[])
+    assert len(list(findings("shop", servers.seen(), "a"))) == 3
+    servers.begin("same")
+    assert servers.read(".env") == "secret" * 2, "the old configuration may still need it"
+    servers.close()
+    assert servers.read(".env") + servers.read("var/readme") == "shipped" * 4
+    assert not (servers.home() / "current/var").is_symlink()
+    assert not [one for one in servers.home().glob("releases/*/*") if one.name == "adminer.php"]
+    assert servers.read("by-hand", "a") + (servers.home() / "local/var/log").read_text() == "stayswritten"
+    assert not servers.deploy("same")["working"]
+
+
+def test_release_without_a_record_is_taken_over(servers: Servers) -> None:
+    """As 0.4.0 has left it."""
+    servers.keys.update(files={"key": "1"}, local=["var"], mounts={"up": servers.share("shop-up")})
+    servers.deploy("same")
+    for record in servers.folder.glob("[ab]/shop/releases/*.overlay.json"):
+        record.unlink()
+    write(servers.home() / "current", {"own.php": "by hand"})
+    (servers.home() / "current/own.php").chmod(0o640)
+    (servers.home() / "current/link").symlink_to("/tmp")
+    assert not servers.plan("same")["working"]
+    servers.keys.update(local=[], mounts={})
+    servers.deploy("same")
+    servers.keys["files"] = {}
+    servers.deploy("same")
+    assert sorted(os.listdir(servers.home() / "current")) == [".ha-web-release", "link", "own.php", "page"]
+
+
+def test_link_of_php_gets_no_folder_of_root(servers: Servers) -> None:
+    servers.keys["local"] = ["var"]
+    servers.deploy("same")
+    (servers.home() / "local/var/cache").symlink_to(servers.source)
+    made = servers.plan("same")
+    servers.keys["local"] = ["var/cache"]
+    with pytest.raises(ReleaseError, match=r"on a, .*/local/var/cache is a link"):
+        servers.plan("same")
+    with pytest.raises(ReleaseError, match="is a link"):
+        servers.node("a").prepare(made, "", True)
+
+
+def test_file_is_not_written_through_a_folder_of_php(servers: Servers) -> None:
+    write(servers.source, {"storage/app/readme": ""})
+    (servers.source / "linked").symlink_to("storage/app")
+    servers.keys["local"] = ["storage"]
+    servers.deploy("new", "2")
+    servers.keys["files"] = {"linked/key": "secret"}
+    with pytest.raises(ReleaseError, match="lies behind a link"):
+        servers.deploy("same")
+    assert not list(servers.folder.glob("a/**/key"))
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="only root gives files away")
+def test_another_user_gets_files_and_folders_with_the_reload(servers: Servers) -> None:
+    servers.keys.update(local=["var"], files={"key": "1"}, user="daemon", group="daemon")
+    servers.deploy("same")
+    key, var = servers.home() / "current/key", servers.home() / "local/var"
+    write(var, {"log": ""})
+    shutil.chown(var / "log", "daemon")
+    (var / "link").symlink_to(servers.source)
+    shutil.chown(servers.source, "daemon")
+    servers.keys.update(files={"key": "2"}, user="bin", group="bin")
+    servers.begin("same")
+    assert (key.read_text(), key.group(), var.owner()) == ("2", "daemon", "daemon")
+    servers.close()
+    assert (key.group(), var.owner(), (var / "log").owner(), servers.source.owner()) == ("bin", "bin", "bin", "daemon")
+
+
+@pytest.mark.parametrize("theirs", ["releases/17/uploads/photo", "current/index.php"])
+def test_home_of_another_tool_is_refused(servers: Servers, theirs: str) -> None:
+    servers.name = "taken"
+    made = servers.plan("same")
+    write(servers.home(), {theirs: "theirs"})
+    with pytest.raises(ReleaseError, match="which this collection has not made"):
+        servers.plan("same")
+    with pytest.raises(ReleaseError, match="which this collection has not made"):
+        servers.node("a").prepare(made, made["archive"], True)
+    servers.node("a").abort(made)
+    assert listed(servers.home()) == {theirs: "theirs"}
+
+
+def test_only_our_releases_are_removed(servers: Servers) -> None:
+    theirs = {"17/photo": "1", "backup.tar.gz": "2", "old-0123abcd/photo": "3"}
+    write(servers.home() / "releases", theirs)
+    for page in "2345":
+        servers.deploy("new", page)
+    assert theirs.items() <= {name: (servers.home() / "releases" / name).read_text() for name in theirs}.items()
+    assert len(list((servers.home() / "releases").glob("shop-*"))) == 3 * 4
+
+
+def test_seeding_overwrites_nothing(servers: Servers) -> None:
+    write(servers.source, {"up/.htaccess": "shipped", "up/logo": "shipped"})
+    write(share := servers.share("up"), {".htaccess": "live"})
+    servers.keys["mounts"] = {"up": share}
+    servers.deploy("new", "2")
+    assert listed(share) == {".htaccess": "live", "logo": "shipped"}
+
+
+@pytest.mark.parametrize(("keys", "shipped"), [({"once": "touch up/ran"}, {}), ({}, {"up/logo": ""})])
+def test_share_that_is_not_mounted_is_no_empty_one(servers: Servers, keys: dict, shipped: dict) -> None:
+    write(servers.source, shipped)
+    servers.keys.update(keys, mounts={"up": (share := servers.share("up"))})
+    Path(f"{share}.unmounted").touch()
+    with pytest.raises(ReleaseError, match="is not mounted"):
+        servers.deploy("new", "2")
+    assert (servers.read(), listed(share)) == ("11", {})
+
+
+def test_share_that_cannot_be_listed_is_no_empty_one(servers: Servers) -> None:
+    write(servers.source, {"up/logo": ""})
+    write(servers.share(""), {"up": "no folder"})
+    servers.keys["mounts"] = {"up": f"{servers.share('')}/up"}
+    with pytest.raises(ReleaseError, match="cannot read"):
+        servers.deploy("new", "2")
+
+
+def declare(servers: Servers, name: str = "shop", shared: str = "", **keys: Any) -> None:
+    servers.name = name
+    mounts = {shared: servers.share(f"{name}-{shared.replace('/', '-')}")} if shared else {}
+    servers.keys.update({"local": [], "public": "", "mounts": mounts, **keys})
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "was", "now"),
+    [
+        ({"local": ["up"]}, {"shared": "up"}, "up", "up"),
+        ({"shared": "up"}, {"local": ["up"]}, "up", "up"),
+        ({"shared": "up"}, {"shared": "up", "name": "store"}, "up", "up"),
+        ({"local": ["up"]}, {"local": ["up"], "name": "store"}, "up", "up"),
+        ({"shared": "up"}, {"shared": "media"}, "up", "media"),
+        ({"shared": "up"}, {"shared": "web/up/a", "public": "web"}, "up/a", "web/up/a"),
+        ({"shared": "storage/app"}, {"shared": "storage"}, "storage/app", "storage/app"),
+        ({"shared": "storage"}, {"shared": "storage/app"}, "storage/app", "storage/app"),
+    ],
+)
+def test_files_move_only_when_told_and_none_stays_behind(
+    servers: Servers, before: dict, after: dict, was: str, now: str
+) -> None:
+    write(servers.source, {"web/page": "", "storage/framework/readme": "shipped"})
+    servers.deploy("new", "2")
+    declare(servers, **before)
+    servers.deploy("same")
+    old = (servers.home() / "current" / was).resolve()
+    write(old, {"photo": "1", "wiki": "old"})
+    os.utime(old / "wiki", (1, 1))
+    declare(servers, **after)
+    with pytest.raises(ReleaseError, match="application_copy=true"):
+        servers.deploy("same")
+    servers.copy = True
+    servers.begin("same")
+    assert servers.read(f"{now}/photo", "a") == "1"
+    write(old, {"late": "2", "wiki": "new"})
+    servers.close()
+    assert listed((servers.home() / "current" / now).resolve()) == {"photo": "1", "late": "2", "wiki": "new"}
+    assert servers.read("storage/framework/readme", "a") == "shipped"
+    assert (old / "photo").exists()
+    servers.copy = None
+    assert not servers.deploy("same")["working"]
+
+
+def test_move_goes_over_no_other_files(servers: Servers) -> None:
+    declare(servers, shared="up")
+    servers.deploy("same")
+    write(servers.share("shop-up"), {"photo": "old"})
+    write(servers.share("shop-media"), {"photo": "theirs"})
+    declare(servers, shared="media")
+    with pytest.raises(ReleaseError, match="site first"):
+        servers.deploy("new", "2")
+    servers.copy = True
+    with pytest.raises(ReleaseError, match="has files already"):
+        servers.deploy("same")
+    servers.copy = False
+    servers.deploy("same")
+    assert servers.read("media/photo") == "theirs" * 2
+
+
+def test_name_that_comes_back_does_not_show_its_old_files(servers: Servers) -> None:
+    servers.copy = True
+    for name in ("shop", "store"):
+        declare(servers, name, shared="up")
+        servers.deploy("same")
+        write(servers.share(f"{name}-up"), {name: ""})
+    declare(servers, "shop", shared="up")
+    with pytest.raises(ReleaseError, match="has files already"):
+        servers.deploy("same")
+
+
+def test_folders_that_cannot_be_paired_and_servers_that_are_away(servers: Servers) -> None:
+    declare(servers, local=["one", "two"])
+    servers.deploy("same")
+    write(servers.home() / "local", {"one/a": "", "two/b": ""})
+    declare(servers, local=["one", "three"])
+    servers.copy = True
+    with pytest.raises(ReleaseError, match="cannot move without c"):
+        agreed(servers.moves("a", "same"), "same", True, ["c"])
+    declare(servers, local=["three"])
+    with pytest.raises(ReleaseError, match="shop's one, shop's three, shop's two"):
+        servers.deploy("same")
+    declare(servers, local=["one/inner"])
+    servers.copy = None
+    assert "local/two is no longer part of it, and keeps its files" in json.dumps(servers.deploy("same")["words"])
+
+
+def test_document_root_changes_by_site_and_must_be_there(servers: Servers) -> None:
+    servers.keys["public"] = "web"
+    write(servers.source, {"web/page": ""})
+    with pytest.raises(ReleaseError, match="has no such folder"):
+        servers.deploy("same")
+    with pytest.raises(ReleaseError, match="serves the old document root"):
+        servers.deploy("new")
+
+
+def test_command_keeps_other_runs_out_until_it_ends(servers: Servers) -> None:
+    os.mkfifo(pipe := servers.folder / "pipe")
+    servers.keys.update(once=f"cat {pipe}; sleep 5 &", hold=[])
+    with ThreadPoolExecutor() as pool:
+        first = pool.submit(servers.deploy, "new", "2")
+        with pipe.open("w"), pytest.raises(ReleaseError, match="still running"):
+            servers.plan("new")
+        first.result(60)
+    assert not servers.plan("new")["working"]
+
+
+def test_no_file_is_younger_than_the_servers_clock(servers: Servers) -> None:
+    servers.deploy("new", "2")
+    assert (servers.home() / "current/page").stat().st_mtime < time.time() - 2

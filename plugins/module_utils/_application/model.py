@@ -56,9 +56,13 @@ class Application:
         return f"{self.current}/{self.public}".rstrip("/")
 
     @property
+    def local_root(self) -> str:
+        return f"{self.home}/local"
+
+    @property
     def links(self) -> dict[str, str]:
         """Where the folders are that outlive a release."""
-        return {**{path: f"{self.home}/local/{path}" for path in self.local}, **self.mounts}
+        return {**{path: f"{self.local_root}/{path}" for path in self.local}, **self.mounts}
 
     def folder(self, release: str) -> str:
         return f"{self.home}/releases/{release}"
@@ -69,6 +73,20 @@ class Application:
     def share(self, path: str) -> str:
         """The name of the share that holds one of its shared folders."""
         return f"{self.name}-{path.replace('/', '-')}"
+
+
+@dataclass(frozen=True)
+class Move:
+    """Files of a folder that the inventory has given another place; ``path`` is theirs in the release from now on.
+
+    The links ``old`` and ``new`` lead to folders that outlive a release. ``source`` and ``target`` lie in these.
+    """
+
+    path: str
+    old: str
+    source: str
+    new: str
+    target: str
 
 
 def is_below(path: str, folder: str) -> bool:

@@ -2,75 +2,112 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 """The releases of an application on one web server.
 
-current                 the link to the one that serves; to replace it is the switch
-releases/NAME           whole, or not there
-releases/NAME.tar.gz    for servers that lack it
-releases/NAME.json      written before the switch: its serial, and which releases were before it
-local/                  what releases share on this server
-claim                   the run that has begun last
+current                     the link to the one that serves; to replace it is the switch
+releases/NAME               whole, or not there
+releases/NAME.tar.gz        for servers that lack it
+releases/NAME.json          written before the switch: its serial, and which releases were before it
+releases/NAME.overlay.json  what the inventory has put into it
+local/                      what releases share on this server
+moves.json                  folders whose files are being copied to another place
+claim                       the run that has begun last
+retired                     the inventory no longer declares the application
 """
 
 from __future__ import annotations
 
-import grp
+import fcntl
 import json
 import os
 import pwd
+import re
 import shutil
-import subprocess
 import time
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
-from tempfile import TemporaryFile
 from typing import Any
 
 from .._whole_files import replace
 from . import gate, php
+from .disk import remove, run, sync
+from .folders import Folders
 from .model import MARK, Application, ReleaseError
+from .overlay import Overlay
 
 Plan = Mapping[str, Any]
 _LATE_S = 30
-_FILE_MODE = 0o640
 _OTHER_RUN = "somebody else deploys it at the same time. Agree who does, and try again in a minute."
+_BUSY = "the command once of an earlier run is still running. Try again when it has ended."
+# What this class makes in the folder releases.
+_OURS = re.compile(r"(?P<release>[\w.-]+-[0-9a-f]{8})(\.json|\.overlay\.json|\.tar\.gz)?")
 
 
 class Node:
     """The steps of a release, in their order. Each may raise ReleaseError or OSError."""
 
     def __init__(self, application: Application) -> None:
+        self.folders = Folders(application)
         self._application = application
         self._home = Path(application.home)
         self._claim = self._home / "claim"
         self._next = self._home / "next"
+        self._retired = self._home / "retired"
+        self._part = self._home / "releases/.part"
+        self._lock = Path(f"{application.gate}.lock")
 
     def look(self) -> dict[str, Any]:
+        """``refusal`` stands against any change, ``conflict`` against keeping the release that serves."""
         release = self._serving()
         disk = next(one for one in (self._home, *self._home.parents) if one.exists())
-        names = sorted(one.parent.name for one in self._home.glob(f"releases/[!.]*/{MARK}"))
-        return {
+        seen = {
             "release": release,
             **self._record(release),
-            "has": [name for name in names if os.path.exists(self._application.archive(name))],
-            "differs": list(self._differences(release)) if release else [],
+            "has": [name for name in self._releases() if os.path.exists(self._application.archive(name))],
             "free": shutil.disk_usage(disk).free,
+            **self.in_service(),
+            **{"differs": [], "refusal": "", "conflict": ""},
         }
+        try:
+            self._refuse_others()
+            local = self.folders.differences() if os.path.isdir(self._application.local_root) else []
+        except ReleaseError as error:
+            return {**seen, "refusal": str(error)}
+        try:
+            return {**seen, "differs": sorted({*self._differences(release), *local}) if release else []}
+        except ReleaseError as error:
+            return {**seen, "conflict": str(error)}
 
-    def prepare(self, plan: Plan, archive: str, seeds: bool) -> None:
-        """Unpack and warm a release beside the one that serves. One server ``seeds`` shared folders that are empty."""
+    def in_service(self) -> dict[str, Any]:
+        """Return the links and the document root that visitors are served by, and which obsolete folders have files."""
+        if not self._serving() or self._retired.exists():
+            return {"links": {}, "public": None, "filled": [], "in_service": False}
+        overlay = Overlay(self._application, self._serving())
+        obsolete = [one for one in overlay.links().values() if one not in self._application.links.values()]
+        filled = self.folders.with_files(obsolete)
+        return {"links": overlay.links(), "public": overlay.public, "filled": filled, "in_service": True}
+
+    def prepare(self, plan: Plan, archive: str, leads: bool) -> None:
+        """Unpack and warm a release beside the one that serves, or bring that one up to date.
+
+        The server that ``leads`` fills shared folders that are new, and will run the command.
+        """
         application, release = self._application, plan["release"]
+        self._refuse_others()
         if gate.is_kept(application.gate):
             raise ReleaseError(_OTHER_RUN)
         for path, mount in application.mounts.items():
-            if not self._is_there(mount):
+            if not _is_there(mount):
                 raise ReleaseError(f"{path} shall lie in {mount}, which is not there. Run lvs.ha_web.site first.")
-        (self._home / "releases").mkdir(parents=True, exist_ok=True)
+        if leads and plan["command"]:
+            self.folders.require(application.mounts.values())
+        self._part.parent.mkdir(parents=True, exist_ok=True)
         gate.reopen(application.gate)
         replace(str(self._claim), plan["run"])
         if archive:
             self._unpack(release, archive)
-        self._furnish(release, seeds)
-        self._run(["sync", "--file-system", application.home])
+        # A server that catches up finds shared folders filled, and must not need its storage for that.
+        self._furnish(release, leads and (release != plan["former"] or release == self._serving()))
+        run(["sync", "--file-system", application.home])
         if release != self._serving():
             self._warm(release, plan["strict"])
 
@@ -80,31 +117,45 @@ class Node:
             raise ReleaseError(_OTHER_RUN)
         record = f"{self._application.folder(plan['release'])}.json"
         replace(record, json.dumps({key: plan[key] for key in ("serial", "before")}))
-        _remove(self._next)
+        self._next.unlink(missing_ok=True)
         self._next.symlink_to(f"releases/{plan['release']}")
-        _sync(record)
+        sync(record)
         if plan["command"] and self._application.hold:
             gate.close(self._application.gate)
 
     def once(self, plan: Plan) -> str:
         """Run the application's command in the release that is about to serve, and return what it has said."""
-        application, key = self._application, plan["command"]
-        command = ["timeout", "--verbose", "--kill-after=5", str(application.once_timeout), "sh", "-ec"]
-        known = {"PATH": "/usr/local/bin:/usr/bin:/bin", "LANG": "C.UTF-8", "HOME": self._user().pw_dir}
-        try:
-            return self._run(
-                [*command, getattr(application, key)],
-                cwd=application.folder(plan["release"]),
-                env={**known, **php.environment(application, plan["release"])},
-                **self._as_user(),
-            )
-        except ReleaseError as error:
-            raise ReleaseError(
-                f"the command {key} has failed. What it has done to the database is not undone. It said: {error}"
-            ) from error
+        application, key, user = self._application, plan["command"], self.folders.user()
+        if not self._is_mine(plan):
+            raise ReleaseError(_OTHER_RUN)
+        self.folders.require(application.mounts.values())
+        # The first shell holds the lock as its input: also when the run dies, and not for what the command leaves.
+        command = ["sh", "-c", '"$@" </dev/null; exit', "-", "timeout", "--verbose", "--kill-after=5"]
+        known = {"PATH": "/usr/local/bin:/usr/bin:/bin", "LANG": "C.UTF-8", "HOME": pwd.getpwuid(user.uid).pw_dir}
+        self._lock.parent.mkdir(exist_ok=True)
+        self._lock.touch(0o600)
+        with self._lock.open() as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            try:
+                return run(
+                    [*command, str(application.once_timeout), "sh", "-ec", getattr(application, key)],
+                    stdin=lock,
+                    start_new_session=True,
+                    cwd=application.folder(plan["release"]),
+                    env={**known, **php.environment(application, plan["release"])},
+                    user=user.uid,
+                    group=user.gid,
+                    extra_groups=user.groups if user.uid != os.getuid() else None,
+                )
+            except ReleaseError as error:
+                raise ReleaseError(
+                    f"the command {key} has failed. What it has done to the database is not undone. It said: {error}"
+                ) from error
 
-    def switch(self, delay: float) -> None:
+    def switch(self, plan: Plan, delay: float) -> None:
         """Have it happen later, so that all servers can be told first, however few are asked at a time."""
+        if not self._is_mine(plan):
+            raise ReleaseError(_OTHER_RUN)
         gate.open_later(delay, self._application.gate, str(self._next), self._application.current)
 
     def finish(self, plan: Plan, delay: float) -> float:
@@ -115,7 +166,7 @@ class Node:
         gate.reopen(self._application.gate)
         if self._serving() != plan["release"]:
             raise ReleaseError(f"{self._application.current} could not be replaced. Look at its disk.")
-        _sync(self._application.home)
+        sync(self._application.home)
         # Requests may still be at work in the one that it has left.
         self._tidy([plan["release"], *plan["before"], plan["former"]])
         return os.lstat(self._application.current).st_ctime
@@ -124,12 +175,45 @@ class Node:
         """Leave all as it was before the run."""
         if self._is_mine(plan):
             gate.reopen(self._application.gate)
-            _remove(self._next)
+            self._next.unlink(missing_ok=True)
             self._tidy([self._serving(), *self._record(self._serving())["before"]])
+
+    def settle(self) -> list[str]:
+        """When the daemons have their new configuration: take back what only the old one needed; return the paths."""
+        if not self._serving():
+            return []
+        changed = ["files that have moved"] if self.folders.copy() else []
+        changed += self.folders.hand_over()
+        changed += Overlay(self._application, self._serving()).settle()
+        if changed:
+            php.forget(self._application, [f"{self._application.current}/{path}" for path in changed])
+        for release in self._releases():
+            # One that does not fit the inventory is refused when somebody goes back to it.
+            with suppress(ReleaseError):
+                Overlay(self._application, release).settle()
+        return changed
+
+    def close(self) -> list[str]:
+        """When all servers have settled: copy what the others have written to old folders meanwhile, a last time."""
+        changed = self.settle()
+        self.folders.end_moves()
+        self._retired.unlink(missing_ok=True)
+        return changed
+
+    def retire(self) -> bool:
+        """Note that no visitor gets it any more; return whether that is news."""
+        news = bool(self._serving()) and not self._retired.exists()
+        if news:
+            self._retired.touch()
+        return news
 
     def _serving(self) -> str:
         current = Path(self._application.current)
         return current.resolve().name if current.is_symlink() and (current / MARK).exists() else ""
+
+    def _releases(self) -> list[str]:
+        marked = (one.parent for one in self._home.glob(f"releases/*/{MARK}"))
+        return sorted(one.name for one in marked if _OURS.fullmatch(one.name) and not one.is_symlink())
 
     def _record(self, release: str) -> dict[str, Any]:
         with suppress(OSError, ValueError):
@@ -139,68 +223,63 @@ class Node:
     def _is_mine(self, plan: Plan) -> bool:
         return self._claim.exists() and bool(self._claim.read_text(encoding="utf-8") == plan["run"])
 
-    @staticmethod
-    def _is_there(mount: str) -> bool:
-        """Without a question to the storage host, which may be silent."""
-        parent, name = os.path.split(mount)
-        return os.path.isdir(parent) and name in os.listdir(parent)
+    def _refuse_others(self) -> None:
+        """Stop at the home of another tool, and at a command that has outlived its run."""
+        if not self._serving():
+            current = Path(self._application.current)
+            lost = current.is_symlink() and _OURS.fullmatch(os.path.basename(os.readlink(current)))
+            foreign = [current] if os.path.lexists(current) and not lost else []
+            foreign += [one for one in sorted(self._home.glob("releases/[!.]*")) if not _OURS.fullmatch(one.name)]
+            if foreign:
+                raise ReleaseError(
+                    f"{self._home} has {foreign[0].relative_to(self._home)}, which this collection has not made. "
+                    "Move that folder away, or give the application another name."
+                )
+        with suppress(FileNotFoundError), self._lock.open() as lock:
+            try:
+                fcntl.flock(lock, fcntl.LOCK_SH | fcntl.LOCK_NB)
+            except BlockingIOError:
+                raise ReleaseError(_BUSY) from None
 
     def _unpack(self, release: str, archive: str) -> None:
-        folder, part = Path(self._application.folder(release)), self._home / "releases/.part"
-        _remove(part)
+        folder, part = Path(self._application.folder(release)), self._part
+        remove(part)
         shutil.copyfile(archive, part)
         part.chmod(0o600)
         part.replace(self._application.archive(release))
         if not (folder / MARK).exists():
             part.mkdir()
-            self._run(["tar", "--extract", "--gzip", "--no-same-owner", f"--file={archive}", f"--directory={part}"])
+            run(["tar", "--extract", "--gzip", "--no-same-owner", f"--file={archive}", f"--directory={part}"])
             replace(str(part / MARK), str(folder))
-            self._run(["sync", "--file-system", str(part)])
-            _remove(folder)
+            # OPcache takes no script that is younger than two seconds, and the controller's clock may be ahead.
+            run(["find", str(part), "-newermt", "5 seconds ago", "-exec", "touch", "-hd", "5 seconds ago", "{}", "+"])
+            run(["sync", "--file-system", str(part)])
+            remove(Path(f"{folder}.overlay.json"))
+            remove(folder)
             part.rename(folder)
 
-    def _differences(self, release: str) -> Iterator[str]:
-        """Yield the paths of its files and links that are not as declared."""
-        folder = Path(self._application.folder(release))
-        for path, target in self._application.links.items():
-            if not (folder / path).is_symlink() or os.readlink(folder / path) != target:
-                yield path
-        for path, content in self._application.files.items():
-            file = folder / path
-            with suppress(OSError, KeyError):
-                found = (file.read_bytes(), file.lstat().st_mode & 0o777, file.group())
-                if found == (content.encode(), _FILE_MODE, self._application.group):
-                    continue
-            yield path
+    def _differences(self, release: str) -> list[str]:
+        public = self._application.public
+        overlay = Overlay(self._application, release)
+        if public != overlay.public and not os.path.isdir(f"{self._application.folder(release)}/{public}"):
+            raise ReleaseError(
+                f"public is {public}, and the release {release} has no such folder. First deploy a release that has "
+                "both document roots, while public is as before; a link will do."
+            )
+        return overlay.differences()
 
     def _furnish(self, release: str, seeds: bool) -> None:
-        application, folder = self._application, Path(self._application.folder(release)).resolve()
-        owner = self._as_user()
-        for path in application.local:
-            os.makedirs(application.links[path], exist_ok=True)
-            os.chown(application.links[path], owner["user"], owner["group"])
-        paths = list(self._differences(release))
-        for path in paths:
-            place, part = folder / path, self._home / "part"
-            if not place.parent.resolve().is_relative_to(folder):
-                raise ReleaseError(f"{path} lies behind a link that leaves the release. Deploy a new release with it.")
-            place.parent.mkdir(parents=True, exist_ok=True)
-            _remove(part)
-            if path in application.files:
-                part.touch(_FILE_MODE)
-                os.chown(part, -1, owner["group"])
-                part.write_bytes(application.files[path].encode())
-            else:
-                part.symlink_to(application.links[path])
-                if not place.is_symlink() and place.is_dir():
-                    if seeds or path in application.local:
-                        # As its user: on shared storage root is nobody.
-                        seed = 'test -n "$(ls "$1")" || cp -R "$0/." "$1"'
-                        self._run(["sh", "-c", seed, str(place), application.links[path]], cwd="/", **owner)
-                    _remove(place)
-            part.replace(place)
-        if paths and release == self._serving():
-            php.forget(application, [str(folder / path) for path in paths if path in application.files])
+        def seed(shipped: Path, path: str) -> None:
+            if seeds or path in self._application.local:
+                self.folders.seed(shipped, path)
+
+        self.folders.create()
+        overlay = Overlay(self._application, release)
+        written = overlay.write(seed)
+        if release != self._serving():
+            overlay.settle()
+        elif written:
+            php.forget(self._application, [f"{self._application.current}/{path}" for path in written])
 
     def _warm(self, release: str, strict: bool) -> None:
         """A page may be refused, as for want of a password, where the release that serves refuses it too."""
@@ -215,52 +294,30 @@ class Node:
                 )
 
     def _tidy(self, kept: list[str]) -> None:
-        """Without room on the disk, too: it may be why a release has failed."""
-        wanted = {name + end for name in kept for end in ("", ".json", ".tar.gz")}
-        found = list((self._home / "releases").iterdir())
-        idle = [one for one in found if one.is_dir() and one.name != self._serving()]
+        """Remove our other releases, and nothing else. Without room on the disk, too: it may be why one has failed."""
+        idle = [name for name in self._releases() if name != self._serving()]
         with suppress(OSError):
-            php.forget(self._application, list(map(str, idle)))
-        for one in found:
-            if one.name not in wanted:
-                if one in idle:
-                    # First, so that nobody takes half of it for a release.
-                    _remove(one / MARK)
-                _remove(one)
-
-    def _user(self) -> pwd.struct_passwd:
-        try:
-            return pwd.getpwnam(self._application.user)
-        except KeyError:
-            raise ReleaseError(f"there is no user {self._application.user}. Run lvs.ha_web.site first.") from None
-
-    def _as_user(self) -> dict[str, Any]:
-        user, group = self._user(), grp.getgrnam(self._application.group).gr_gid
-        others = os.getgrouplist(user.pw_name, group) if user.pw_uid != os.getuid() else None
-        return {"user": user.pw_uid, "group": group, "extra_groups": others}
-
-    @staticmethod
-    def _run(command: list[str], **how: Any) -> str:
-        """Into a file: of a pipe, one would wait for all that the command has left running."""
-        with TemporaryFile(dir="/dev/shm") as said:
-            done = subprocess.run(command, stdin=subprocess.DEVNULL, stdout=said, stderr=said, check=False, **how)
-            said.seek(0)
-            words = "\n".join(said.read().decode(errors="replace").strip().splitlines()[-10:])
-        if done.returncode:
-            raise ReleaseError(f"{words or 'nothing'} (status {done.returncode})")
-        return words
+            php.forget(self._application, list(map(self._application.folder, idle)))
+        remove(self._part)
+        for name in idle:
+            if name not in kept:
+                # First, so that nobody takes half of it for a release.
+                os.rename(self._application.folder(name), self._part)
+                remove(self._part)
+        for file in self._part.parent.iterdir():
+            ours = _OURS.fullmatch(file.name)
+            if ours and ours["release"] not in (*kept, file.name):
+                file.unlink()
 
 
-def _remove(path: Path) -> None:
-    if not path.is_symlink() and path.is_dir():
-        shutil.rmtree(path)
-    else:
-        path.unlink(missing_ok=True)
+def undeclared(homes: str, declared: Collection[str]) -> Iterator[tuple[str, Node]]:
+    """Yield the applications that a server has, and the inventory has not."""
+    for home in sorted(Path(homes).glob("*")):
+        if home.name not in declared:
+            yield home.name, Node(Application(home.name, str(home), gate=""))
 
 
-def _sync(path: str) -> None:
-    handle = os.open(path, os.O_RDONLY)
-    try:
-        os.fsync(handle)
-    finally:
-        os.close(handle)
+def _is_there(mount: str) -> bool:
+    """Without a question to the storage host, which may be silent."""
+    parent, name = os.path.split(mount)
+    return os.path.isdir(parent) and name in os.listdir(parent)

@@ -29,7 +29,7 @@ Record = Callable[[str, int], object]
 
 MARK = ".ha-web-move"
 # What file systems and filers keep at the top of a share. Further down these are names like any other.
-_OF_THE_SERVER = frozenset({"lost+found", ".snapshot", ".snap", ".zfs", ".trashcan", "#recycle", "@eaDir"})
+OF_THE_SERVER = frozenset({"lost+found", ".snapshot", ".snap", ".zfs", ".trashcan", "#recycle", "@eaDir"})
 # Some filers show this one in every folder: it is theirs as long as every folder above has it too.
 _IN_EVERY_FOLDER = frozenset({".snapshot"})
 # What NFS calls a file that was deleted while open.
@@ -57,7 +57,7 @@ def _being(owner: os.stat_result, *groups: int) -> Iterator[None]:
 class Folder:
     """An open folder, and the means to work in it."""
 
-    def __init__(self, descriptor: int, path: str = "", hidden: frozenset[str] = _OF_THE_SERVER) -> None:
+    def __init__(self, descriptor: int, path: str = "", hidden: frozenset[str] = OF_THE_SERVER) -> None:
         self.fd, self.path, self.found, self._hidden = descriptor, path, os.fstat(descriptor), hidden
         self._hidden_below: frozenset[str] = frozenset()
 

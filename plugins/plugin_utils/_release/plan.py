@@ -12,7 +12,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, ReleaseError
+from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, Move, ReleaseError
 
 from .source import pack
 
@@ -43,17 +43,21 @@ class Plan:
     working: list[str] = field(default_factory=list)
     lacking: list[str] = field(default_factory=list)
     switching: list[str] = field(default_factory=list)
+    moves: list[Move] = field(default_factory=list)
     words: list[str] = field(default_factory=list)
     run: str = field(default_factory=lambda: uuid.uuid4().hex)
 
 
-def plan(application: Application, wanted: str, seen: Seen, hosts: Sequence[str], folder: Path) -> Plan:
+def plan(
+    application: Application, wanted: str, seen: Seen, hosts: Sequence[str], folder: Path, *, moves: Sequence[Move] = ()
+) -> Plan:
     """Plan for ``hosts``; ``wanted`` is same, new or former. The source is packed into ``folder`` where it is needed.
 
     Raises:
         ReleaseError: it cannot be done.
     """
     right = _right(seen)
+    _refuse(application, wanted, {host: seen[host] for host in hosts}, right["release"])
     bare = [host for host in hosts if not seen[host]["release"]]
     if bare and wanted != "same":
         raise ReleaseError(f"it is not yet on {', '.join(bare)}. Run lvs.ha_web.site first.")
@@ -79,8 +83,8 @@ def plan(application: Application, wanted: str, seen: Seen, hosts: Sequence[str]
         if not holder:
             raise ReleaseError(f"no server that answers has the archive of {made.release}. Deploy it from its source.")
         made = replace(made, holder=holder, held=application.archive(made.release), archive=str(folder / "fetched"))
-    working = [host for host in hosts if host in switching or seen[host]["differs"]]
-    made = replace(made, working=working, lacking=lacking, switching=switching)
+    working = [host for host in hosts if host in switching or seen[host]["differs"] or moves]
+    made = replace(made, working=working, lacking=lacking, switching=switching, moves=list(moves))
     return replace(made, words=list(_words(application, made, wanted, seen)))
 
 
@@ -92,8 +96,40 @@ def findings(name: str, seen: Seen, host: str) -> Iterator[dict[str, str]]:
         words = ["has no release"]
     elif own["release"] != right:
         words = [f"has the release {own['release']}, and {right} was deployed last"]
-    for one in words:
+    for one in filter(None, [*words, own["conflict"]]):
         yield {"subject": f"application {name}", "words": one, "aspect": "rendered"}
+
+
+def agreed(moves: Sequence[Move], wanted: str, copy: bool | None, absent: Sequence[str]) -> Sequence[Move]:
+    """Return the moves, if the operator has said to ``copy`` and no web server is ``absent``.
+
+    Raises:
+        ReleaseError: the files would be left behind.
+    """
+    if not moves:
+        return []
+    places = "; ".join(f"{one.path} would be {one.target}, and its files are in {one.source}" for one in moves)
+    if wanted != "same":
+        raise ReleaseError(f"{places}. Run lvs.ha_web.site first.")
+    if copy is None:
+        raise ReleaseError(
+            f"{places}. To copy them, add -e application_copy=true; to use the new folder as it is, "
+            "-e application_copy=false. The old folder keeps its files either way."
+        )
+    if absent:
+        raise ReleaseError(f"its files cannot move without {', '.join(absent)}. Run this on all web servers at once.")
+    return moves
+
+
+def _refuse(application: Application, wanted: str, seen: Seen, right: str) -> None:
+    for host, said in seen.items():
+        stays = wanted == "same" and said["release"] == right
+        if words := said["refusal"] or (stays and said["conflict"]):
+            raise ReleaseError(f"on {host}, {words}")
+        if wanted != "same" and said["public"] not in (None, application.public):
+            raise ReleaseError(
+                f"public has changed, and {host} serves the old document root. Run lvs.ha_web.site first."
+            )
 
 
 def _right(seen: Seen) -> Mapping[str, Any]:
@@ -119,8 +155,12 @@ def _words(application: Application, made: Plan, wanted: str, seen: Seen) -> Ite
         if old != made.former and wanted != "same":
             yield f"{hosts} had missed a release: lvs.ha_web.site puts back into the pool who was kept out."
     for host in made.working:
-        if host not in made.switching:
-            yield f"{made.name}: {', '.join(seen[host]['differs'])} written on {host}"
+        if host not in made.switching and seen[host]["differs"]:
+            yield f"{made.name}: {', '.join(seen[host]['differs'])} updated on {host}"
+    for move in made.moves:
+        yield f"{made.name}: the files of {move.source} are copied to {move.target}"
+    for place in dict.fromkeys(place for host in made.working for place in seen[host]["filled"]):
+        yield f"{made.name}: {place} is no longer part of it, and keeps its files"
     if not made.working:
         yield f"{made.name}: {made.release} serves already"
     if wanted == "former":

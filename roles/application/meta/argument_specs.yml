@@ -16,6 +16,12 @@ argument_specs:
         type: str
         choices: [same, new, former]
         default: same
+      application_copy:
+        description:
+          - What to do where a C(shared) or C(local) folder with files gets another place. V(true) copies the files,
+            V(false) uses the new folder as it is. Without it such a change is refused.
+        type: bool
+        version_added: 0.5.0
       application_names:
         description: The applications to work on; all where it is empty.
         type: list

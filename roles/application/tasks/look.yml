@@ -5,6 +5,7 @@
   lvs.ha_web.release: &look
     step: look
     applications: "{{ __application_all }}"
+    declared: "{{ __application_declared }}"
   register: __application_seen
 
 - name: Choose a leader

@@ -4,12 +4,21 @@
 - name: Plan
   ansible.builtin.import_tasks: preflight.yml
 
+- name: Copy the files of folders that move
+  ansible.builtin.include_tasks: move.yml
+  when: __application_plans | selectattr('moves') | length > 0
+
 - name: Release one application after the other
   ansible.builtin.include_tasks: release.yml
   loop: "{{ __application_plans | selectattr('working') }}"
   loop_control:
     loop_var: __application_plan
     label: "{{ __application_plan.name }}"
+
+# site.yml does it later: until their reload, the daemons need the old files and folders.
+- name: Take back what is no longer declared
+  ansible.builtin.import_tasks: close.yml
+  when: application_release == 'same' and not __application_closes_later | default(false)
 
 - name: Say which releases serve
   ansible.builtin.debug:

@@ -9,11 +9,13 @@
     applications: "{{ __application_all }}"
     answers: "{{ __application_answers }}"
     hosts: "{{ __application_hosts }}"
+    absent: "{{ ha_web_topology.groups.web | reject('in', __application_hosts) }}"
     wanted: "{{ application_release }}"
+    copy: "{{ application_copy | bool if application_copy is defined else omit }}"
   register: __application_planned
   any_errors_fatal: true
   when: __application_leads
 
-- name: Know the plans
+- name: Share the plans with all servers
   ansible.builtin.set_fact:
     __application_plans: "{{ __application_leader['__application_planned'].plans }}"

@@ -3,10 +3,11 @@
 # A server that is lost on the way stops nobody. One that cannot do a step before the switch stops all.
 ---
 - name: Fetch the release from a server that has it
-  ansible.builtin.fetch:
-    src: "{{ __application_plan.held }}"
-    dest: "{{ __application_plan.archive }}"
-    flat: true
+  lvs.ha_web.release:
+    step: fetch
+    applications: "{{ __application_all }}"
+    plan: "{{ __application_plan }}"
+    archive: "{{ __application_plan.archive }}"
   delegate_to: "{{ __application_plan.holder or inventory_hostname }}"
   changed_when: false
   any_errors_fatal: true
@@ -28,7 +29,7 @@
       lvs.ha_web.release:
         step: prepare
         archive: "{{ __application_plan.archive if inventory_hostname in __application_plan.lacking else '' }}"
-        seeds: "{{ __application_leads }}"
+        leads: "{{ __application_leads }}"
       register: __application_prepared
       failed_when: false
       when: inventory_hostname in __application_plan.working

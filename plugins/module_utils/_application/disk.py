@@ -1,0 +1,61 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""What the steps of a release do with files and commands."""
+
+from __future__ import annotations
+
+import ctypes
+import errno
+import os
+import shutil
+import subprocess
+from pathlib import Path
+from tempfile import TemporaryFile
+from typing import Any
+
+from .model import ReleaseError
+
+_AT_FDCWD, _RENAME_EXCHANGE = -100, 2
+
+
+def run(command: list[str], **how: Any) -> str:
+    """Return the last lines that a command has said; raise ReleaseError with them where it fails."""
+    # Into a file: of a pipe, one would wait for all that the command has left running.
+    with TemporaryFile(dir="/dev/shm") as said:
+        how = {"stdin": subprocess.DEVNULL, **how}
+        done = subprocess.run(command, stdout=said, stderr=said, check=False, **how)
+        said.seek(0)
+        words = "\n".join(said.read().decode(errors="replace").strip().splitlines()[-10:])
+    if done.returncode:
+        raise ReleaseError(f"{words or 'nothing'} (status {done.returncode})")
+    return words
+
+
+def remove(path: Path) -> None:
+    if not path.is_symlink() and path.is_dir():
+        shutil.rmtree(path)
+    else:
+        path.unlink(missing_ok=True)
+
+
+def exchange(one: Path, other: Path) -> None:
+    """Let two paths change places in one instant, whatever they are, and also where one of them is not there."""
+    if not os.path.lexists(other):
+        one.rename(other)
+    elif not os.path.lexists(one):
+        one.parent.mkdir(parents=True, exist_ok=True)
+        other.rename(one)
+    elif ctypes.CDLL(None, use_errno=True).renameat2(_AT_FDCWD, bytes(one), _AT_FDCWD, bytes(other), _RENAME_EXCHANGE):
+        if (code := ctypes.get_errno()) != errno.EINVAL:
+            raise OSError(code, os.strerror(code), str(other))
+        # A file system that cannot.
+        remove(other)
+        one.rename(other)
+
+
+def sync(path: str) -> None:
+    handle = os.open(path, os.O_RDONLY)
+    try:
+        os.fsync(handle)
+    finally:
+        os.close(handle)

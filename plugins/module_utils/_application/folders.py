@@ -1,0 +1,135 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""The shared and local folders of an application on one web server, and the moves of their files."""
+
+from __future__ import annotations
+
+import grp
+import json
+import os
+import pwd
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+from dataclasses import asdict
+from pathlib import Path
+
+from .._shares.mounts import is_mounted
+from .._whole_files import replace
+from . import writable
+from .disk import run
+from .model import Application, Move, ReleaseError
+from .writable import User
+
+
+class Folders:
+    """Each method may raise ReleaseError or OSError."""
+
+    def __init__(self, application: Application) -> None:
+        self._application = application
+        self._record = Path(application.home, "moves.json")
+
+    def user(self) -> User:
+        """Return who its PHP is."""
+        name = self._application.user
+        try:
+            uid, gid = pwd.getpwnam(name).pw_uid, grp.getgrnam(self._application.group).gr_gid
+        except KeyError:
+            raise ReleaseError(f"there is no user {name}. Run lvs.ha_web.site first.") from None
+        return User(uid, gid, os.getgrouplist(name, gid))
+
+    def differences(self) -> list[str]:
+        """Return the local folders that are missing, or are not its PHP's."""
+        owners = {path: writable.owner(self._application.local_root, path) for path in self._application.local}
+        with suppress(ReleaseError):
+            return [path for path, owner in owners.items() if not owner or owner[:2] != self.user()[:2]]
+        return list(owners)
+
+    def with_files(self, folders: Iterable[str]) -> list[str]:
+        """Return those that have files, or of which nobody can tell."""
+        return [folder for folder in folders if self._may_have_files(folder)]
+
+    def create(self) -> None:
+        for path in self._application.local:
+            writable.create(self._application.local_root, path, self.user())
+
+    def hand_over(self) -> list[str]:
+        """Give local folders to today's PHP; return those that were another's."""
+        others = self.differences()
+        self.create()
+        for path in others:
+            writable.hand_over(self._application.local_root, path, self.user())
+        return others
+
+    def require(self, folders: Iterable[str]) -> None:
+        """Stop unless these are there for its PHP. The empty mount point of a share would pass for the share."""
+        for folder in folders:
+            if not self._is_attached(folder):
+                raise ReleaseError(f"the share {folder} is not mounted. Mend its storage, or run lvs.ha_web.site.")
+            try:
+                with writable.acting_as(self.user()):
+                    os.scandir(folder).close()
+            except OSError as error:
+                words = f"{self._application.user} cannot read {folder}: {error.strerror}"
+                raise ReleaseError(f"{words}. Mend its storage, or the share's owner and mode.") from error
+
+    def seed(self, shipped: Path, path: str) -> None:
+        """Fill a folder that is new with what the release has there. No file is overwritten."""
+        folder = self._application.links[path]
+        self.require([folder])
+        moved = any(move.new == folder for move in self._pending())
+        with writable.acting_as(self.user()):
+            if moved or writable.is_unused(folder):
+                writable.copy(str(shipped), folder, update=False)
+
+    def begin(self, moves: Sequence[Move]) -> bool:
+        """Record moves, unless their targets have files of their own; return whether any is new."""
+        pending = self._pending()
+        new = [move for move in moves if move not in pending]
+        for move in new:
+            if not self._is_attached(move.new):
+                raise ReleaseError(f"the share {move.new} is not mounted. Mend its storage, and run this again.")
+            if writable.has_files(move.target, move.new):
+                raise ReleaseError(
+                    f"{move.target} has files already, so those of {move.source} are not copied. The site serves as "
+                    "before. Empty it, or use it as it is: -e application_copy=false."
+                )
+        if new:
+            self._record.parent.mkdir(parents=True, exist_ok=True)
+            replace(str(self._record), json.dumps([asdict(move) for move in pending + new]))
+        return bool(new)
+
+    def copy(self) -> int:
+        """Copy what the targets of moves lack, or have in an older version; return how many files."""
+        copied = 0
+        for move in self._pending():
+            if not self._is_attached(move.old):
+                raise ReleaseError(
+                    f"the share {move.old} is not mounted, and its files shall move to {move.target}. Mend its "
+                    f"storage, or remove {self._record} to go on without them."
+                )
+            self.create()
+            self.require([move.new])
+            with writable.acting_as(self.user()):
+                if os.path.isdir(move.source):
+                    copied += writable.copy(move.source, move.target, update=True)
+            run(["sync", "--file-system", self._application.home])
+        return copied
+
+    def end_moves(self) -> None:
+        self._record.unlink(missing_ok=True)
+
+    def _pending(self) -> list[Move]:
+        """Without those that the inventory has given up since."""
+        with suppress(FileNotFoundError):
+            moves = [Move(**one) for one in json.loads(self._record.read_bytes())]
+            return [move for move in moves if move.new in self._application.links.values()]
+        return []
+
+    def _is_attached(self, folder: str) -> bool:
+        homes = os.path.dirname(self._application.home)
+        return os.path.relpath(folder, homes).split("/")[1:2] == ["local"] or is_mounted(folder)
+
+    def _may_have_files(self, folder: str) -> bool:
+        with suppress(OSError):
+            return not self._is_attached(folder) or writable.has_files(folder)
+        return True

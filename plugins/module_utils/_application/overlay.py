@@ -1,0 +1,213 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""What the inventory puts into a release: its files, and links to its shared and local folders.
+
+Their paths are recorded beside the release before they are written. What is no longer declared is taken back, and what
+the release has shipped there returns. Nothing else in a release is touched.
+"""
+
+from __future__ import annotations
+
+import grp
+import json
+import os
+import stat
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+from .._whole_files import replace
+from .disk import exchange, remove, run
+from .model import Application, ReleaseError, is_below
+
+# Fills the folder that a link will lead to from the shipped one that the link replaces: Seed(shipped, declared path).
+Seed = Callable[[Path, str], None]
+_FILE_MODE = 0o640
+
+
+class Overlay:
+    """Of one release. Its paths are real ones: no shipped link is among their folders."""
+
+    def __init__(self, application: Application, release: str) -> None:
+        self._application, self._release = application, release
+        self._folder = Path(application.folder(release))
+        self._file = Path(f"{self._folder}.overlay.json")
+        self._record = self._read()
+
+    @property
+    def public(self) -> str | None:
+        """The document root that it was last set up for, where that is known."""
+        public: str | None = self._record["public"]
+        return public
+
+    def links(self) -> dict[str, str]:
+        """Return where its links lead now."""
+        places = {path: self._folder / path for path in self._record["paths"]}
+        return {
+            path: os.readlink(place) for path, place in places.items() if self._is_real(path) and place.is_symlink()
+        }
+
+    def differences(self) -> list[str]:
+        """Return the paths that are not as declared."""
+        wanted = self._wanted()
+        return sorted({*self._outdated(wanted), *self._obsolete(wanted), *self._of_other_group(wanted)})
+
+    def write(self, seed: Seed) -> list[str]:
+        """Write what is new or has changed, and return the paths. What is obsolete stays, unless it is in the way."""
+        wanted = self._wanted()
+        outdated, obsolete = self._outdated(wanted), self._obsolete(wanted)
+        blocking = [old for old in obsolete if any(_overlap(old, path) for path in wanted)]
+        self._save([*wanted, *obsolete])
+        changing = [*outdated, *blocking]
+        for path in changing:
+            if not any(other != path and is_below(path, other) for other in changing):
+                inside = {real: declared for real, declared in wanted.items() if is_below(real, path)}
+                self._rebuild(path, inside, seed, restore=any(_overlap(old, path) for old in blocking))
+        self._save([*wanted, *(old for old in obsolete if old not in blocking)])
+        return changing
+
+    def settle(self) -> list[str]:
+        """Take back what is obsolete, and give files to the group of today's PHP; return the paths."""
+        wanted = self._wanted()
+        obsolete = [old for old in self._obsolete(wanted) if not any(_overlap(old, path) for path in wanted)]
+        for path in obsolete:
+            place = self._folder / path
+            if self._is_real(path) and (place.is_symlink() or place.is_file()):
+                self._rebuild(path, {}, lambda _shipped, _path: None, restore=True)
+        regrouped = self._of_other_group(wanted)
+        for path in regrouped:
+            os.chown(self._folder / path, -1, self._group(), follow_symlinks=False)
+        self._save([path for path in self._record["paths"] if path not in obsolete], self._application.public)
+        return [*obsolete, *regrouped]
+
+    def _wanted(self) -> dict[str, str]:
+        """The declared paths, by their real ones."""
+        return {self._real(path): path for path in (*self._application.links, *self._application.files)}
+
+    def _real(self, path: str) -> str:
+        """Follow shipped links among its folders, which are relative, and never into a folder that PHP writes to."""
+        real, names = "", path.split("/")
+        for _hop in range(100):
+            if len(names) == 1:
+                return os.path.join(real, names[0])
+            inner = os.path.normpath(os.path.join(real, names.pop(0)))
+            if inner.startswith("..") or (inner in self._record["paths"] and not is_below(path, inner)):
+                break
+            if inner in self._record["paths"]:
+                return path
+            if not (self._folder / inner).is_symlink():
+                real = "" if inner == "." else inner
+            elif os.path.isabs(target := os.readlink(self._folder / inner)):
+                break
+            else:
+                names = target.split("/") + names
+        raise ReleaseError(f"{path} lies behind a link that leaves the release. Name it by its real path.")
+
+    def _is_real(self, path: str) -> bool:
+        return not any((self._folder / parent).is_symlink() for parent in reversed(Path(path).parents))
+
+    def _obsolete(self, wanted: dict[str, str]) -> list[str]:
+        return [path for path in self._record["paths"] if path not in wanted]
+
+    def _outdated(self, wanted: dict[str, str]) -> list[str]:
+        return [real for real, declared in wanted.items() if not self._is_current(real, declared)]
+
+    def _is_current(self, real: str, declared: str) -> bool:
+        place = self._folder / real
+        if real not in self._record["paths"] or not self._is_real(real):
+            return False
+        if declared in self._application.links:
+            return place.is_symlink() and os.readlink(place) == self._application.links[declared]
+        return _is_private_file(place) and place.read_bytes() == self._application.files[declared].encode()
+
+    def _of_other_group(self, wanted: dict[str, str]) -> list[str]:
+        files = [real for real, declared in wanted.items() if declared in self._application.files]
+        there = [real for real in files if real in self._record["paths"] and self._is_real(real)]
+        return [real for real in there if _group_of(self._folder / real) not in (None, self._group())]
+
+    def _group(self) -> int:
+        with suppress(KeyError):
+            return grp.getgrnam(self._application.group).gr_gid
+        return -1
+
+    def _rebuild(self, path: str, wanted: dict[str, str], seed: Seed, restore: bool) -> None:
+        """Make a path anew beside the release, and put it in its place in one instant."""
+        stage, place = self._folder.with_name(".part"), self._folder / path
+        remove(stage)
+        stage.mkdir()
+        if restore:
+            self._extract(path, stage)
+        for real, declared in wanted.items():
+            new, shipped = stage / real, (stage if restore else self._folder) / real
+            if any((stage / parent).is_symlink() for parent in Path(real).parents):
+                raise ReleaseError(f"{declared} lies behind a link of the release. Name it by its real path.")
+            if declared in self._application.links and not shipped.is_symlink() and shipped.is_dir():
+                seed(shipped, declared)
+            new.parent.mkdir(parents=True, exist_ok=True)
+            remove(new)
+            if declared in self._application.links:
+                new.symlink_to(self._application.links[declared])
+            else:
+                # The PHP that runs must still read it: its group changes with its reload.
+                group = _group_of(place) if real == path else None
+                replace(str(new), self._application.files[declared], _FILE_MODE)
+                os.chown(new, -1, self._group() if group is None else group)
+        place.parent.mkdir(parents=True, exist_ok=True)
+        exchange(stage / path, place)
+        remove(stage)
+
+    def _extract(self, path: str, stage: Path) -> None:
+        archive = self._application.archive(self._release)
+        command = ["tar", "--extract", "--gzip", "--no-same-owner", f"--file={archive}", f"--directory={stage}"]
+        try:
+            run([*command, "--", path], env={"PATH": os.defpath, "LC_ALL": "C"})
+        except ReleaseError as error:
+            if os.path.exists(archive) and "Not found in archive" not in str(error):
+                raise
+
+    def _read(self) -> dict[str, Any]:
+        with suppress(FileNotFoundError, ValueError):
+            return dict(json.loads(self._file.read_bytes()))
+        return {"paths": sorted(self._recognise()), "public": None}
+
+    def _recognise(self) -> Iterator[str]:
+        """Release 0.4.0 kept no record. Its links have targets of their own; of its files the declared ones count."""
+        application = self._application
+        yield from (one for one in application.files if self._is_real(one) and _is_private_file(self._folder / one))
+        for link in _links_below(str(self._folder)):
+            path, target = os.path.relpath(link, self._folder), os.readlink(link)
+            usual = target == f"{application.local_root}/{path}" or target.endswith(f"/{application.share(path)}")
+            if os.path.isabs(target) and (usual or path in application.links):
+                yield path
+
+    def _save(self, paths: list[str], public: str | None = None) -> None:
+        record = {"paths": sorted(set(paths)), "public": self.public if public is None else public}
+        if record != self._record or not self._file.exists():
+            replace(str(self._file), json.dumps(record))
+            self._record = record
+
+
+def _links_below(folder: str) -> Iterator[str]:
+    """None is followed, nor asked what it leads to: that may be storage that does not answer."""
+    with os.scandir(folder) as entries:
+        for one in entries:
+            if one.is_symlink():
+                yield one.path
+            elif one.is_dir():
+                yield from _links_below(one.path)
+
+
+def _overlap(one: str, other: str) -> bool:
+    return is_below(one, other) or is_below(other, one)
+
+
+def _is_private_file(place: Path) -> bool:
+    with suppress(FileNotFoundError, NotADirectoryError):
+        return place.lstat().st_mode == stat.S_IFREG | _FILE_MODE
+    return False
+
+
+def _group_of(place: Path) -> int | None:
+    """Of a file as this class writes them."""
+    return place.lstat().st_gid if _is_private_file(place) else None

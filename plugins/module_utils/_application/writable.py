@@ -1,0 +1,165 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Folders that PHP writes to. Root follows no link in them: their files are read and written as their user."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import stat
+import uuid
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
+from pathlib import Path, PurePosixPath
+from typing import NamedTuple
+
+from .._shares.mirror import OF_THE_SERVER
+from .model import ReleaseError
+
+_FOLDER = os.O_RDONLY | os.O_DIRECTORY | os.O_NOFOLLOW
+
+
+class User(NamedTuple):
+    uid: int
+    gid: int
+    groups: Sequence[int] = ()
+
+
+@contextmanager
+def acting_as(user: User) -> Iterator[None]:
+    """Give up root's rights for a while. On shared storage root is nobody anyway."""
+    if user.uid == os.geteuid():
+        yield
+        return
+    before = User(os.geteuid(), os.getegid(), os.getgroups())
+    try:
+        os.setgroups(user.groups)
+        os.setegid(user.gid)
+        os.seteuid(user.uid)
+        yield
+    finally:
+        os.seteuid(before.uid)
+        os.setegid(before.gid)
+        os.setgroups(before.groups)
+
+
+@contextmanager
+def _opened(top: str, path: str, create: bool) -> Iterator[int]:
+    """Open a folder below ``top``, one name at a time."""
+    handle = os.open(top, _FOLDER & ~os.O_NOFOLLOW)
+    try:
+        for name in PurePosixPath(path).parts:
+            top = f"{top}/{name}"
+            if create:
+                with suppress(FileExistsError):
+                    os.mkdir(name, 0o755, dir_fd=handle)
+            try:
+                inner = os.open(name, _FOLDER, dir_fd=handle)
+            except NotADirectoryError:
+                raise ReleaseError(f"{top} is a link or a file, and must be a folder. Remove it.") from None
+            os.close(handle)
+            handle = inner
+        yield handle
+    finally:
+        os.close(handle)
+
+
+def owner(top: str, path: str) -> User | None:
+    """Return whose a folder below ``top`` is; None where it is not there."""
+    with suppress(FileNotFoundError), _opened(top, path, create=False) as handle:
+        found = os.fstat(handle)
+        return User(found.st_uid, found.st_gid)
+    return None
+
+
+def create(top: str, path: str, user: User) -> None:
+    """Make a folder below ``top`` for a user. One that another user has stays theirs until ``hand_over``."""
+    os.makedirs(top, exist_ok=True)
+    with _opened(top, path, create=True) as handle:
+        if os.fstat(handle).st_uid == os.geteuid():
+            os.chown(handle, user.uid, user.gid)
+
+
+def hand_over(top: str, path: str, user: User) -> None:
+    """Give a user a folder below ``top``, and all in it that belongs to its former owner."""
+    with _opened(top, path, create=False) as handle:
+        former = os.fstat(handle).st_uid
+        for _path, folders, files, inner in os.fwalk(dir_fd=handle) if former != os.geteuid() else ():
+            for name in folders + files:
+                with suppress(FileNotFoundError):
+                    _give(inner, name, former, user)
+        os.chown(handle, user.uid, user.gid)
+
+
+def _give(folder: int, name: str, former: int, user: User) -> None:
+    """By a handle: PHP could put another file in its place between the look and the change."""
+    handle = os.open(name, os.O_PATH | os.O_NOFOLLOW, dir_fd=folder)
+    try:
+        found = os.fstat(handle)
+        if found.st_uid == former and not stat.S_ISLNK(found.st_mode):
+            os.chown(f"/proc/self/fd/{handle}", user.uid, user.gid)
+    finally:
+        os.close(handle)
+
+
+def has_files(folder: str, root: str = "") -> bool:
+    """Tell whether anything but empty folders is in it, as the owner of ``root`` sees it.
+
+    Raises:
+        OSError: it cannot be told.
+    """
+    try:
+        found = os.lstat(root or folder)
+        with acting_as(User(found.st_uid, found.st_gid)):
+            return any(not one.is_dir(follow_symlinks=False) for one in _below(folder))
+    except FileNotFoundError:
+        return False
+
+
+def is_unused(folder: str) -> bool:
+    """Tell whether it has hidden names at most. Raises OSError where it cannot be listed."""
+    return all(name.startswith(".") or name in OF_THE_SERVER for name in os.listdir(folder))
+
+
+def copy(source: str, target: str, *, update: bool) -> int:
+    """Copy the files that ``target`` lacks, with ``update`` also newer ones; return how many. None is seen in part."""
+    copied = 0
+    os.makedirs(target, exist_ok=True)
+    for one in _below(source):
+        place = Path(target, os.path.relpath(one.path, source))
+        # The site goes on, and may delete it meanwhile.
+        with suppress(FileNotFoundError):
+            if one.is_dir(follow_symlinks=False):
+                place.mkdir(stat.S_IMODE(one.stat().st_mode) | stat.S_IRWXU, exist_ok=True)
+            elif one.is_symlink() or one.is_file():
+                copied += _copy_file(one, place, update)
+    return copied
+
+
+def _copy_file(file: os.DirEntry[str], place: Path, update: bool) -> bool:
+    there = os.path.lexists(place)
+    if there and not (update and file.stat(follow_symlinks=False).st_mtime_ns > place.lstat().st_mtime_ns):
+        return False
+    part = place.with_name(f".ha-web-{uuid.uuid4().hex}")
+    try:
+        shutil.copy2(file.path, part, follow_symlinks=False)
+        if there:
+            part.replace(place)
+        else:
+            # Fails where somebody has written that name since.
+            os.link(part, place, follow_symlinks=False)
+    except FileExistsError:
+        return False
+    finally:
+        part.unlink(missing_ok=True)
+    return True
+
+
+def _below(folder: str, top: bool = True) -> Iterator[os.DirEntry[str]]:
+    with os.scandir(folder) as entries:
+        for one in entries:
+            if not (top and one.name in OF_THE_SERVER):
+                yield one
+                if one.is_dir(follow_symlinks=False):
+                    with suppress(FileNotFoundError):
+                        yield from _below(one.path, top=False)
