@@ -53,12 +53,20 @@
       any_errors_fatal: true
       when: deploy_room.rc | default(0) != 0
 
+    - name: Keep other runs out
+      ansible.builtin.import_tasks: tasks/claim.yml
+
     - name: Release the applications
-      ansible.builtin.include_role:
-        name: lvs.ha_web.application
-      vars:
-        application_release: "{{ deploy_back | ternary('former', 'new') }}"
-        application_names: "{{ deploy_names }}"
+      block:
+        - name: Release them one after the other
+          ansible.builtin.include_role:
+            name: lvs.ha_web.application
+          vars:
+            application_release: "{{ deploy_back | ternary('former', 'new') }}"
+            application_names: "{{ deploy_names }}"
+      always:
+        - name: Let other runs in
+          ansible.builtin.import_tasks: tasks/unclaim.yml
 
     - name: Wait for servers that were lost on the way
       ansible.builtin.include_tasks: tasks/await_lost.yml
@@ -95,6 +103,9 @@
       # A failed unit may be anybody's. The health checks decide.
       failed_when: false
 
+    - name: Keep other runs out
+      ansible.builtin.import_tasks: tasks/claim.yml
+
     - name: Give it the releases that the others have
       ansible.builtin.include_role:
         name: lvs.ha_web.application
@@ -104,3 +115,6 @@
     - name: Put it back into the pool
       ansible.builtin.include_tasks: tasks/restore.yml
       when: deploy_has_left
+
+    - name: Let other runs in
+      ansible.builtin.import_tasks: tasks/unclaim.yml

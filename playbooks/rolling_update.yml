@@ -44,6 +44,9 @@
   serial: "{{ batch | default(1) | int }}"
   any_errors_fatal: true
   tasks:
+    - name: Keep other runs out
+      ansible.builtin.import_tasks: tasks/claim.yml
+
     - name: Drain
       ansible.builtin.include_tasks: tasks/drain.yml
       vars:
@@ -86,6 +89,9 @@
   serial: 1
   any_errors_fatal: true
   tasks:
+    - name: Keep other runs out
+      ansible.builtin.import_tasks: tasks/claim.yml
+
     - name: Give up VIPs
       ansible.builtin.include_role:
         name: lvs.ha_web.keepalived
@@ -109,3 +115,10 @@
         tasks_from: standby
       vars:
         keepalived_standby: false
+
+- name: Give up the claim
+  hosts: "{{ [tier | default('web')] | select('in', groups) }}"
+  gather_facts: false
+  tasks:
+    - name: Let other runs in
+      ansible.builtin.import_tasks: tasks/unclaim.yml

@@ -73,6 +73,9 @@
         - not uninstall_force | default(false) | bool
         - ha_web_topology.nodes[inventory_hostname].exports | default([]) | length > 0
 
+    - name: Keep other runs out
+      ansible.builtin.import_tasks: tasks/claim.yml
+
     # First, so that nobody acts on what is about to go.
     - name: Show and tell nothing any more
       ansible.builtin.include_role:
@@ -135,3 +138,6 @@
         name: lvs.ha_web.packages
         tasks_from: restore
       when: uninstall_watches
+
+    - name: Let other runs in
+      ansible.builtin.import_tasks: tasks/unclaim.yml

@@ -9,6 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
+from lab import playbook
 from lab.measure.monitor import OPERATOR
 from lab.on_call import SHOP, Desk, deployed, desk
 from lab.report import wait_for
@@ -75,14 +76,21 @@ def test_nodes_reboot_in_the_middle_of_site(desk: Desk) -> None:
 
 
 def test_two_deploy_at_once(desk: Desk, tmp_path: Path) -> None:
-    desk.change()
-    other = desk.copy(tmp_path, USER="colleague")
-    size = desk.change()
+    """The second stops before it changes anything. One that is killed keeps nobody out."""
+    cluster, size = desk.cluster, desk.change()
+    other = desk.copy(tmp_path)
+    other.change()
     with desk.visitors(), ThreadPoolExecutor() as pool:
-        for said in pool.map(lambda one: one.refused("site", "--tags=nginx"), (desk, other)):
-            assert "Somebody else ran site.yml at the same time" in said
+        first = pool.submit(desk.run, "site", "--tags=nginx")
+        wait_for("the claim", lambda: cluster.run("lvs1", "cat /run/ha-web-claim"), 300, every=0.2)
+        said = other.refused("site", "--tags=nginx")
+        assert "is changing this cluster" in said and not re.search("changed=[1-9]", said)
+        first.result()
+        assert desk.changed(size) == cluster.web
+        with playbook.under_way(cluster.engine, desk.inventory, "lvs.ha_web.site"):
+            wait_for("the claim", lambda: cluster.run("lvs1", "cat /run/ha-web-claim"), 300, every=0.2)
         desk.run("site", "--tags=nginx")
-    assert desk.changed(size) == desk.cluster.web
+    assert not cluster.run("lvs1", "cat /run/ha-web-claim")
 
 
 def test_clock_jumps_by_an_hour(desk: Desk) -> None:

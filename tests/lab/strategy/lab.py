@@ -126,7 +126,10 @@ _OF_NO_NODE = {
 
 # Those that are short on a node.
 _BUILTIN = ("assemble", "command", "copy", "file", "find", "group", "shell", "slurp", "stat", "template", "uri", "user")
-_OURS = ("declared", "ensure", "found", "ipvs_info", "nfs_info", "opcache_info", "page_digest", "track_files")
+_OURS = (
+    *("claim", "declared", "ensure", "found", "ipvs_info", "nfs_info", "opcache_info", "page_digest"),
+    "track_files",
+)
 _SHORT = {
     *(f"lvs.ha_web.{name}" for name in _OURS),
     *(prefix + name for prefix in ("", "ansible.builtin.") for name in _BUILTIN),

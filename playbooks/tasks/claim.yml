@@ -1,0 +1,34 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+# Claims the cluster for this run on its directors, whatever the limit, or renews that. Stops where another run has it.
+---
+- name: Keep other runs out
+  vars:
+    claimant: "{{ ansible_play_batch | select('in', ha_web_topology.groups.all + [inventory_hostname]) | first }}"
+    answers: "{{ hostvars[claimant].ha_web_claim.results | default([]) | selectattr('holder', 'defined') }}"
+  block:
+    - name: Claim the cluster for this run
+      lvs.ha_web.claim:
+      delegate_to: "{{ item }}"
+      # All runs ask in one order, so the first director decides between two that begin together.
+      loop: "{{ ha_web_claimed_on | default(ha_web_topology.groups.directors | sort) if inventory_hostname == claimant
+        else [] }}"
+      loop_control:
+        break_when: ha_web_claim.holder | default({}) | length > 0
+      register: ha_web_claim
+      # A director that is off or broken keeps nobody from deploying.
+      failed_when: false
+      ignore_unreachable: true
+      # Without it one host that cannot be reached ends the play for all.
+      ignore_errors: true
+
+    - name: Stop where another run is changing the cluster
+      ansible.builtin.fail:
+        msg: "{{ answers[-1].msg }}"
+      any_errors_fatal: true
+      when: inventory_hostname == claimant and answers | selectattr('holder') | length > 0
+
+    - name: Remember the directors that have answered
+      ansible.builtin.set_fact:
+        ha_web_claimed_on: "{{ answers | map(attribute='item') }}"
+      when: ha_web_claimed_on is not defined

@@ -1,0 +1,16 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+# Lets the next run begin. Without this it would wait for the claim to end, unless it starts on this controller.
+---
+- name: Give up the claim on the cluster
+  lvs.ha_web.claim:
+    state: absent
+  delegate_to: "{{ item }}"
+  loop: "{{ ha_web_claimed_on | default([]) | reverse if inventory_hostname == claimant else [] }}"
+  failed_when: false
+  ignore_unreachable: true
+  # Without it one host that cannot be reached ends the play for all.
+  ignore_errors: true
+  vars:
+    claimant: "{{ (ansible_play_batch + [inventory_hostname])
+      | select('in', ha_web_topology.groups.all + [inventory_hostname]) | first }}"
