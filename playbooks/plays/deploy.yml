@@ -44,7 +44,6 @@
   any_errors_fatal: true
   tags: [always]
   vars:
-    begun: "{{ lookup('ansible.builtin.env', 'USER') or 'somebody' }} at {{ now(fmt='%H:%M:%S') }}"
     direct: "{{ ha_web_topology.virtual_services | selectattr('forwarding', 'eq', 'dr') | map(attribute='real_servers')
       | flatten | map(attribute='address') | unique }}"
   tasks:
@@ -67,16 +66,12 @@
           addresses in the directors' own network.
         quiet: true
 
-    - name: Know this run from others
-      ansible.builtin.set_fact:
-        ha_web_run: "{{ begun }}"
-        ha_web_run_file: /run/ha-web-site
-      run_once: true
-
-    - name: Say that it has begun
-      ansible.builtin.shell:
-        cmd: printf '%s\n' {{ ha_web_run | quote }} >{{ ha_web_run_file }}
-      changed_when: false
+    - name: Read which ports are balanced so far
+      lvs.ha_web.ipvs_info:
+        statistics: false
+      register: ha_web_balanced
+      # Before the first run there is no table.
+      failed_when: false
 
 - name: Virtual routers of others, before anything is changed
   hosts: directors
@@ -89,13 +84,31 @@
         tasks_from: ids
       tags: [keepalived]
 
-- name: Storage of others, before anything is changed
-  hosts: web
+# What comes after this may change something.
+- name: Claim the cluster
+  hosts: "{{ groups | lvs.ha_web.cluster_groups(retired=true) }}"
+  gather_facts: false
+  tags: [always]
+  tasks:
+    - &claim
+      name: Keep other runs out
+      ansible.builtin.import_tasks: ../tasks/claim.yml
+      tags: [always]
+
+- name: Storage, before anything is changed
+  hosts: "{{ ['web', 'storage'] | select('in', groups) }}"
   gather_facts: false
   any_errors_fatal: true
   tags: [nfs]
   tasks:
-    - name: Try it
+    - name: Check that shares keep their files
+      ansible.builtin.include_role:
+        name: lvs.ha_web.nfs
+        tasks_from: check_paths
+        apply: {tags: [nfs]}
+      when: ha_web_topology.nodes[inventory_hostname].exports | length > 0
+
+    - name: Test-mount external shares
       ansible.builtin.include_role:
         name: lvs.ha_web.nfs
         tasks_from: preflight
@@ -157,9 +170,29 @@
   vars:
     # Who may serve already reloads in its turn, further below.
     __web_reloads_later: "{{ 'nginx' in packages_installed and ha_web_reload_in_turn | default(true) | bool }}"
-  roles:
-    - role: lvs.ha_web.nfs
+    __application_closes_later: true
+    # Until the directors have changed, nginx keeps the ports that they send to, and redirects to no others.
+    __nginx_transition: &transition "{{ ha_web_topology.groups.directors | map('extract', hostvars)
+      | map(attribute='ha_web_balanced.services', default=[]) | flatten
+      | lvs.ha_web.ports_in_transition(ha_web_topology.virtual_services, ha_web_topology.nodes[inventory_hostname]) }}"
+  pre_tasks:
+    - name: Mount shares
+      ansible.builtin.import_role:
+        name: lvs.ha_web.nfs
+      vars:
+        __nfs_unmounts_later: true
       tags: [nfs]
+
+    - name: Check the folders that files move to
+      ansible.builtin.include_role:
+        name: lvs.ha_web.application
+        tasks_from: begin_move
+        apply: {tags: [application, keepalived]}
+      tags: [application, keepalived]
+      when: __application_plans | default([]) | selectattr('moves') | length > 0
+
+    - *claim
+  roles:
     - role: lvs.ha_web.php
       tags: [php]
     - role: lvs.ha_web.apache
@@ -231,6 +264,8 @@
   gather_facts: false
   serial: "{{ batch | default(1) | int }}"
   any_errors_fatal: true
+  vars:
+    __web_in_transition: true
   tasks:
     - name: Have them read it
       ansible.builtin.include_tasks:
@@ -243,6 +278,8 @@
   hosts: directors
   gather_facts: false
   tasks:
+    - *claim
+
     - name: Drain the servers that leave
       ansible.builtin.import_role:
         name: lvs.ha_web.keepalived
@@ -283,6 +320,36 @@
         name: lvs.ha_web.keepalived
         tasks_from: agree
       tags: [keepalived]
+
+- name: Remove from web servers what only the old inventory needed
+  hosts: "{{ ['web'] | select('in', groups) }}"
+  gather_facts: false
+  vars:
+    transition: *transition
+  tasks:
+    - *claim
+
+    - name: Apply redirects to new ports, and close old ones
+      ansible.builtin.include_tasks:
+        file: ../tasks/finish_ports.yml
+        apply: {tags: [nginx]}
+      tags: [nginx]
+      when: (transition.awaited + transition.former) | length > 0
+
+    - name: Finish the changes of applications
+      ansible.builtin.import_role:
+        name: lvs.ha_web.application
+        tasks_from: close
+      tags: [application, keepalived]
+
+    - name: Unmount shares that are no longer declared
+      ansible.builtin.include_role:
+        name: lvs.ha_web.nfs
+        tasks_from: client
+        apply: {tags: [nfs]}
+      tags: [nfs]
+      when: __nfs_host.units | default([]) is not subset(ha_web_topology.nodes[inventory_hostname].mounts
+        | map(attribute='unit'))
 
 - name: Real servers, done with the VIPs that the directors no longer send to them
   hosts: "{{ ['web', 'ha_web_servers'] | select('in', groups) }}"
@@ -418,30 +485,20 @@
   ansible.builtin.import_playbook: ../uninstall.yml
   tags: [never, uninstall]
 
+- name: Give up the claim
+  hosts: "{{ groups | lvs.ha_web.cluster_groups(retired=true) }}"
+  gather_facts: false
+  tags: [always]
+  tasks:
+    - name: Let other runs in
+      ansible.builtin.import_tasks: ../tasks/unclaim.yml
+
 # Whatever was changed: a run that ends well serves.
 - name: Virtual services and their servers
   hosts: directors
   gather_facts: false
   tags: [always]
   tasks:
-    # Who has begun later has written it anew, and shall know of this run too.
-    - name: See whether somebody else has deployed meanwhile
-      ansible.builtin.shell:
-        cmd: |
-          others=$(grep --line-regexp --fixed-strings --invert-match {{ ha_web_run | quote }} {{ ha_web_run_file }})
-          if test "$others"; then echo "$others"; echo {{ ha_web_run | quote }} >>{{ ha_web_run_file }}
-          else rm --force {{ ha_web_run_file }}; fi
-      register: ha_web_others
-      changed_when: false
-
-    - name: Stop where somebody has
-      ansible.builtin.assert:
-        that: ha_web_others.stdout | default('') | length == 0
-        fail_msg: >-
-          Somebody else ran site.yml at the same time ({{ ha_web_others.stdout_lines | unique | join(', ') }}), and some
-          nodes may have what the other inventory says. The site serves. Agree who runs it, and run it again.
-        quiet: true
-
     - name: Stop where one has none
       lvs.ha_web.serving:
         virtual_services: "{{ ha_web_topology.virtual_services }}"

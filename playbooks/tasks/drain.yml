@@ -18,6 +18,7 @@
     services: "{{ drain_services | default([]) }}"
     virtual_services: "{{ ha_web_topology.virtual_services }}"
     force: "{{ drain_force | default(false) }}"
+    deployed_only: "{{ __web_in_transition | default(false) }}"
   check_mode: true
   changed_when: false
   delegate_to: "{{ item }}"

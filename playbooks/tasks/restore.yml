@@ -21,6 +21,7 @@
     weight: "{{ weight | default(omit) }}"
     services: "{{ restore_services | default([]) }}"
     virtual_services: "{{ ha_web_topology.virtual_services }}"
+    deployed_only: "{{ __web_in_transition | default(false) }}"
     # So long a director may take to notice that it is not.
     healthy: "{{ restore_healthy }}"
     timeout: "{{ [restore_timeout | default(60) | float, restore_healthy | float * 2] | max }}"

@@ -61,6 +61,14 @@ def nfs_former(
     return [one for one in exported if one["root"] == root and not {one["name"], one["path"]} & taken]
 
 
+def nfs_obsolete(units: Sequence[str], declared: Sequence[str], later: bool) -> list[str]:
+    def nested(one: str, other: str) -> bool:
+        return one.startswith(f"{other.removesuffix('.mount')}-")
+
+    gone = [unit for unit in units if unit not in declared]
+    return [unit for unit in gone if not later or any(nested(unit, one) or nested(one, unit) for one in declared)]
+
+
 def nfs_moves(
     hostvars: Mapping[str, Any], host: str, present: Sequence[str], mounts: Sequence[Mapping[str, Any]]
 ) -> dict[str, list[str]]:
@@ -83,4 +91,4 @@ def nfs_moves(
 
 class FilterModule:
     def filters(self) -> dict[str, Callable[..., Any]]:
-        return {"nfs_client": nfs_client, "nfs_former": nfs_former, "nfs_moves": nfs_moves}
+        return {one.__name__: one for one in (nfs_client, nfs_former, nfs_moves, nfs_obsolete)}

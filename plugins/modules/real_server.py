@@ -72,6 +72,13 @@ options:
         longer.
     type: float
     default: 0
+  deployed_only:
+    description:
+      - Internal to the playbook C(site); it may change in any release.
+      - Act on the server as this director has it now, in those of O(virtual_services) that it balances already.
+    type: bool
+    default: false
+    version_added: 0.5.0
 attributes:
   check_mode:
     description: Says what would change, and refuses what would be refused.
@@ -154,6 +161,11 @@ seconds:
   returned: success
   type: float
   sample: 1.2
+unknown:
+  description: Internal. The director does not send to the server yet.
+  returned: with O(deployed_only), where that is so
+  type: bool
+  version_added: 0.5.0
 drained:
   description: Whether no active connection is left that comes by this director and is not silent.
   returned: success
@@ -169,6 +181,7 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lvs.ha_web.plugins.module_utils._deployed_servers import CONFIGURATION, deployed
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.kernel import Kernel, KernelError
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.model import DestinationId, ServiceId, Table
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.silence import CONNECTIONS, Where, silent
@@ -459,6 +472,21 @@ def run(module: AnsibleModule, kernel: Kernel, chosen: list[Chosen]) -> dict[str
     }
 
 
+def _chosen(wanted: dict[str, Any]) -> list[Chosen]:
+    if not wanted["deployed_only"]:
+        return choose(wanted["virtual_services"], wanted["name"], wanted["services"])
+    try:
+        with open(CONFIGURATION, encoding="utf-8", errors="replace") as file:
+            found = list(deployed(wanted["virtual_services"], wanted["name"], file.read()))
+    except FileNotFoundError:
+        return []
+    if not found:
+        return []
+    with Kernel() as kernel:
+        balanced = kernel.table(lambda key: any(is_on(one.service, key) for one in found)).services
+    return [one for one in found if any(is_on(one.service, key) for key in balanced)]
+
+
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(
@@ -473,6 +501,7 @@ def main() -> None:
             "drain_timeout": {"type": "float", "default": 0.0},
             "silence": {"type": "float"},
             "healthy": {"type": "float", "default": 0.0},
+            "deployed_only": {"type": "bool", "default": False},
         },
         supports_check_mode=True,
     )
@@ -484,7 +513,9 @@ def main() -> None:
     if wanted["healthy"] and wanted["timeout"] <= wanted["healthy"]:
         module.fail_json(msg=f"timeout must be longer than healthy, {wanted['healthy']:g} s.")
     try:
-        chosen = choose(wanted["virtual_services"], wanted["name"], wanted["services"])
+        chosen = _chosen(wanted)
+        if not chosen:
+            module.exit_json(changed=False, servers=[], seconds=0.0, drained=True, unknown=True)
         with Kernel() as kernel:
             result = run(module, kernel, chosen)
     except (RefusalError, TrackFileError, KernelError, ValueError) as error:

@@ -52,6 +52,23 @@ def changes(
     return found
 
 
+def ports_of(
+    table: Sequence[Parameters], virtual_services: Sequence[Parameters], addresses: Collection[str]
+) -> tuple[set[int], set[int]]:
+    """Return the ports that a table sends to, and those of a host to which NAT brings declared services."""
+    sent, kept, own = set(), set(), set(map(_canonical, addresses))
+    for service in table:
+        sent |= {_name(service, one)[1] for one in service["destinations"]} or {service.get("port") or 0}
+        if service.get("protocol") == "tcp" and any(is_on(one, _key(service)) for one in virtual_services):
+            kept |= {one["port"] for one in service["destinations"] if one["address"] in own and _is_nat(one)}
+    # A firewall mark stands for any port.
+    return (set() if 0 in sent else sent), kept
+
+
+def _is_nat(destination: Parameters) -> bool:
+    return bool(destination["forwarding"] == "nat")
+
+
 def _change(
     found: Changes,
     service: Parameters,

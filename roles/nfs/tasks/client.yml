@@ -13,4 +13,4 @@
     # The watcher first, which would mount them again.
     steps: "{{ __nfs_steps.watcher + __nfs_steps.units + __nfs_steps.packages }}"
     present: false
-  when: not __nfs_mounts_any and __nfs_host.units | length > 0
+  when: not __nfs_mounts_any and __nfs_obsolete | length > 0

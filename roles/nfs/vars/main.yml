@@ -116,5 +116,7 @@ __nfs_figures: /var/lib/prometheus/node-exporter/ha_web_storage.prom
 __nfs_shown: "{{ ha_web_topology.monitor.enabled | default(false) }}"
 # By this comment the role knows a mount unit for its own.
 __nfs_mark: "# A share of the web cluster."
-__nfs_obsolete: "{{ __nfs_host.units | default([]) | difference(nfs_mounts | map(attribute='unit')) }}"
+# plays/deploy.yml unmounts them when no web server needs them any more.
+__nfs_obsolete: "{{ __nfs_host.units | default([])
+  | lvs.ha_web.nfs_obsolete(nfs_mounts | map(attribute='unit'), __nfs_unmounts_later | default(false)) }}"
 __nfs_all_there: All shares are there

@@ -1,0 +1,30 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+minor_changes:
+  - "site, deploy, rolling_update and uninstall playbooks - a run that meets another stops before it changes anything.
+    The claim of a dead run ends by itself."
+  - "application role - ``application_copy`` copies the files of a ``shared`` or ``local`` folder that gets another
+    place, or uses the new folder as it is."
+breaking_changes:
+  - "application role - a change that would leave a folder's files behind is refused: from ``local`` to ``shared`` or
+    back, another path, another ``name`` or ``public``. The site showed an empty folder. Add
+    ``-e application_copy=true``. ``deploy`` refuses such a change, and one of ``public``, until ``site`` has run."
+  - "nfs role - another ``path`` or ``ha_web_storage_root`` for a share that has files is refused while the new folder
+    is empty. Copy the files, or add ``-e nfs_copy=false``."
+security_fixes:
+  - "application role - a file that is taken out of ``files``, and a folder out of ``local`` or ``shared``, leaves all
+    releases. Files that you took out before this version stay in the live release until the next ``deploy``."
+  - "application role - root follows no link in a ``local`` folder. PHP could get any folder of the server by a link,
+    when ``local`` then named a folder inside an earlier one."
+bugfixes:
+  - "site playbook - adding a port or HTTPS to a serving cluster no longer ends the run with a server out of the pool.
+    Servers also leave the pool for their reload when a service or a director is new, or a service is renamed."
+  - "site playbook - a share that is no longer declared stays mounted until all web servers have been reloaded."
+  - "application role - deletes only its own releases, and refuses a folder that another tool has made."
+  - "application role - shipped files never overwrite those in a shared folder. A share that is not mounted or cannot
+    be listed stops ``once`` and the filling of its folder."
+  - "application role - ``once`` keeps other runs out until it ends, also when its own run is killed."
+  - "application role - another user for an application's PHP gets ``files`` and ``local`` folders with each server's
+    reload. The old one lost them at once on all servers."
+  - "application role - the archive for a new server is streamed. With ``become`` it took eight times its size in memory."

@@ -1,0 +1,25 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+# On a storage host: a share with another path would be a new, empty folder.
+
+- name: Look at the host
+  ansible.builtin.import_tasks: look.yml
+
+- name: Stop where a share would leave its files behind
+  ansible.builtin.shell:
+    cmd: |
+      old={{ (item.root ~ item.path) | quote }} new={{ directories[item.name] | quote }}
+      test -z "$(ls -A "$old")" || test -n "$(ls -A "$new" 2>/dev/null)" || {
+        echo "The share {{ item.name }} has its files in $old, and $new has none. Nothing was changed." \
+          "Copy them there first, or begin with an empty share: -e nfs_copy=false."
+        exit 1
+      }
+  loop: "{{ __nfs_host.exported | selectattr('name', 'in', directories) }}"
+  loop_control:
+    label: "{{ item.name }}"
+  changed_when: false
+  check_mode: false
+  when: nfs_copy | bool and item.root ~ item.path != directories[item.name]
+  vars:
+    directories: "{{ nfs_exports | items2dict('name', 'directory') }}"

@@ -1,0 +1,74 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Web servers change before the directors do: what holds between the old inventory and the new one."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.lvs.ha_web.plugins.filter.nfs import nfs_obsolete
+from ansible_collections.lvs.ha_web.plugins.filter.transition import ports_in_transition, without_redirects_to
+from ansible_collections.lvs.ha_web.plugins.module_utils._deployed_servers import deployed
+from ansible_collections.lvs.ha_web.plugins.module_utils._topology.build import build
+from unit.keepalived_conf import render
+from unit.topology_inventories import VIP, long, service
+
+ONE, TWO = ({"name": f"s{number}", "address": f"192.0.2.2{number}"} for number in (1, 2))
+
+
+def topology(**keys):
+    return build(long(service(**{"name": "web", "ports": [80], "check": "http", "real_servers": [ONE, TWO], **keys})))
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "known"),
+    [
+        ({}, {}, [(80, 80, "web/s2")]),
+        ({}, {"ports": [80, 8000]}, [(80, 80, "web/s2")]),
+        ({"ports": [80, 8000]}, {"ports": [8000]}, [(8000, 8000, "web/s2")]),
+        ({}, {"name": "www"}, [(80, 80, "web/s2")]),
+        ({}, {"real_servers": [ONE]}, [(80, 80, "web/s2")]),
+        ({"real_servers": [ONE]}, {}, []),
+        ({"real_servers": [ONE, {**TWO, "name": "old"}]}, {}, [(80, 80, "web/old")]),
+        ({}, {"check": "https"}, []),
+        ({}, {"check": "tcp"}, [(80, 80, "web/s2")]),
+        ({"check": "tcp"}, {"check": "ping", "protocol": "sctp"}, []),
+    ],
+)
+def test_server_as_the_director_has_it(before, after, known):
+    found = deployed(topology(**after).as_dict()["virtual_services"], "s2", render(topology(**before)))
+    assert [(one["port"], its["port"], its["track_file"].split("servers/")[1]) for one, its in found] == known
+
+
+@pytest.mark.parametrize(
+    ("forwarding", "sent", "heard", "wanted"),
+    [
+        ("dr", 80, [80], {"awaited": [], "former": []}),
+        ("dr", 80, [80, 443], {"awaited": [443], "former": []}),
+        ("nat", 8000, [8001], {"awaited": [8001], "former": [8000]}),
+    ],
+)
+def test_ports(forwarding, sent, heard, wanted):
+    server = {"address": TWO["address"], "port": sent, "forwarding": forwarding}
+    table = [{"address": VIP, "port": 80, "protocol": "tcp", "destinations": [server]}]
+    node = {"addresses": [TWO["address"]], "listeners": [{"port": port} for port in heard]}
+    services = topology().as_dict()["virtual_services"]
+    assert ports_in_transition(table, services, node) == wanted
+    assert ports_in_transition([], services, node) == {"awaited": [], "former": []}
+
+
+def test_only_redirects_to_a_port_that_is_awaited_wait():
+    tls = {"certificate": "/a.crt", "key": "/a.key"}
+    sites = [
+        {"name": "new", "tls": {**tls, "ports": [8443]}},
+        {"name": "old", "tls": tls},
+        {"name": "moved", "tls": {**tls, "ports": [8443]}, "redirect": "https://example.org"},
+        {"name": "plain"},
+    ]
+    assert without_redirects_to(sites, [8443]) == [{**sites[0], "redirect": False}, *sites[1:]]
+
+
+def test_old_shares_stay_mounted_unless_they_are_in_the_way():
+    units = ["srv-a.mount", "srv-b.mount", "srv-c-d.mount", "srv-e.mount"]
+    declared = ["srv-a-b.mount", "srv-c.mount", "srv-e.mount"]
+    assert nfs_obsolete(units, declared, later=True) == ["srv-a.mount", "srv-c-d.mount"]
+    assert nfs_obsolete(units, declared, later=False) == units[:3]
