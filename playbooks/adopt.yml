@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # Reads how directors are configured that were set up by hand, and writes an inventory for them. It changes no host:
 #   ansible-playbook lvs.ha_web.adopt -i lvs1,lvs2, -e write_to=inventories/site.yml
-#   write_to  the file to write, which must not exist yet
+#   write_to  the file to write, which must not exist yet; a relative path starts where you run Ansible
 #   read_from where each director has its configuration, by default keepalived's or else ldirectord's usual place
 ---
 - name: Directors as they are
@@ -12,14 +12,15 @@
   tasks:
     - name: Stop where nobody says where to write, or something is there
       ansible.builtin.assert:
-        that: write_to is defined and target is not exists
+        that: named and target is not link_exists
         fail_msg: >-
-          {{ (write_to is defined) | ternary(target ~ ' exists already. Name another file',
-          'Name the file to write') }}: -e write_to=inventories/site.yml
+          {{ target ~ ' exists already. Name another file' if named else 'Name the file to write'
+          }}: -e write_to=inventories/site.yml
         quiet: true
       run_once: true
       vars:
-        target: "{{ write_to | default('') }}"
+        named: "{{ write_to | default('', true) | string | basename | length > 0 }}"
+        target: "{{ write_to | lvs.ha_web.controller_path }}"
 
     # A password of VRRP may stand in it.
     - name: Read their configuration
@@ -53,26 +54,46 @@
   hosts: localhost
   connection: local
   gather_facts: false
+  become: false
   vars:
+    adopt_file: "{{ write_to | lvs.ha_web.controller_path }}"
     directors: "{{ groups['all'] | reject('eq', 'localhost') }}"
     texts: "{{ directors | map('extract', hostvars, 'adopt_read') | map(attribute='stdout') }}"
     addresses: "{{ directors | map('extract', hostvars, 'adopt_addresses') }}"
     adopted: "{{ dict(directors | zip(texts)) | lvs.ha_web.adopted(dict(directors | zip(addresses))) }}"
   tasks:
-    - name: Write it
+    - name: Create the inventory's folder
+      ansible.builtin.file:
+        path: "{{ adopt_file | dirname }}"
+        state: directory
+        mode: "0755"
+      when: adopt_file | dirname is not directory
+
+    - name: Write the inventory
       ansible.builtin.copy:
         content: "{{ adopted.inventory | to_nice_yaml(indent=2, sort_keys=false) }}"
-        dest: "{{ write_to }}"
+        dest: "{{ adopt_file }}"
         mode: "0600"
+        force: false
+      register: adopt_written
+      # Said by the next task, as this one hides its words.
+      failed_when: false
       no_log: true
+
+    - name: Stop where it was not written
+      ansible.builtin.assert:
+        that: adopt_written is changed
+        fail_msg: "{{ adopt_file }} was not written: {{ adopt_written.msg | default('it exists already') }}"
+        quiet: true
 
     - name: Say what to do next
       ansible.builtin.debug:
         msg: "{{ told | lvs.ha_web.readable }}"
       vars:
+        done: "{{ 'would be written' if ansible_check_mode else 'is written' }}"
         told: |
-          {{ write_to }} is written. What could not be carried over: {{ adopted.left | length }}
+          {{ adopt_file }} {{ done }}. What could not be carried over: {{ adopted.left | length }}
           {% for one in adopted.left %}
             {{ one }}
           {% endfor %}
-          Look through it, then: ansible-playbook -i {{ write_to }} lvs.ha_web.site --check --diff
+          Look through it, then: ansible-playbook -i {{ adopt_file | quote }} lvs.ha_web.site --check --diff

@@ -111,7 +111,7 @@
     - name: Write it for machines
       ansible.builtin.copy:
         content: "{{ audit_result | to_nice_json }}\n"
-        dest: "{{ audit_json }}"
+        dest: "{{ audit_json | lvs.ha_web.controller_path }}"
         mode: "0644"
       delegate_to: localhost
       become: false

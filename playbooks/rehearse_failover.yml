@@ -59,6 +59,7 @@
             path: "{{ __rehearse_out }}"
             state: directory
             mode: "0755"
+          when: __rehearse_out is not directory
 
         - name: Write into it
           ansible.builtin.tempfile:

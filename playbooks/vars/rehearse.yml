@@ -36,7 +36,5 @@ __rehearse_confirmed: "{{ rehearse_confirm | default(false) | bool }}"
 __rehearse_failed: "{{ ansible_failed_task.name ~ ': ' ~ ansible_failed_result.msg ~ ' ' ~ ansible_failed_result.stderr
   if ansible_failed_result.stderr is defined else ansible_failed_result.msg | default(ansible_failed_task.name) }}"
 
-__rehearse_here: "{{ lookup('ansible.builtin.env', 'PWD') }}"
-__rehearse_wanted: "{{ rehearse_out | default('ha-web-rehearsal', true) }}"
-__rehearse_out: "{{ __rehearse_wanted if __rehearse_wanted.startswith('/')
-  else __rehearse_here ~ '/' ~ __rehearse_wanted }}"
+__rehearse_here: "{{ '.' | lvs.ha_web.controller_path }}"
+__rehearse_out: "{{ rehearse_out | default('ha-web-rehearsal', true) | lvs.ha_web.controller_path }}"

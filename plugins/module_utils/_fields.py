@@ -24,6 +24,14 @@ FILE = re.compile(r"(/[A-Za-z0-9_.,:=@%+-]+)+")
 _BRACKETS = re.compile(r"\[(.*)\]")
 _WITH_PORT = re.compile(r"(\[.*\]|[^:\s]+)[: ]([0-9]{1,5})")
 _TIME = re.compile(r"([0-9.]+) ?(m?s)")
+# Secrets within a text, and what is shown for them: the login of an address, and what follows a telling word.
+_SECRETS = (
+    (re.compile(r"://.*@"), "://"),
+    (re.compile(r"(?<!\S)([^\s:/]+):\S+@"), r"\1:...@"),
+    (re.compile(r"(?i)((?:pass(?:word|wd|phrase)?|pwd|secret|token|auth|key)[=:] ?)(\"[^\"]*\"|\S+)"), r"\1..."),
+    (re.compile(r"(?i)((?:auth_pass|--password|--secret|--token|bearer) +)(\"[^\"]*\"|\S+)"), r"\1..."),
+)
+_LONGEST_QUOTE = 200
 CORRECT = "Correct it, or remove it for the default."
 
 
@@ -114,7 +122,7 @@ class Entry:
             if key not in known:
                 near = meant(str(key), known)
                 remedy = f"Did you mean {near}?" if near else f"Known are: {', '.join(known)}."
-                self.problem(f"unknown key {quote(key)}.", (remedies or {}).get(key, remedy))
+                self.problem(f"unknown key {quote_name(key)}.", (remedies or {}).get(key, remedy))
                 if key not in (remedies or {}) and meant(str(key), known, 0.85):
                     # Its absence would be a second error.
                     self.values = {near: values[key], **self.values}
@@ -214,7 +222,7 @@ def mappings(problems: Problems, variable: str, value: Any, example: str) -> Ite
         if isinstance(values, dict):
             yield item, values
         else:
-            problems.add(item, f"{quote(values)} is not a mapping.", f"Write {example}.")
+            problems.add(item, f"{quote_name(values)} is not a mapping.", f"Write {example}.")
 
 
 def entries(
@@ -276,7 +284,34 @@ def whole(value: Any) -> int | None:
 
 
 def quote(value: Any) -> str:
-    return f'"{value}"' if isinstance(value, str) else repr(value)
+    """A value for a message. What is in the wrong place may hold secrets, so lists and mappings show their shape."""
+    if isinstance(value, Mapping):
+        keys = (f"{_head(str(key))}: {quote_name(one) if key == 'name' else '...'}" for key, one in value.items())
+        return f"{{{', '.join(keys)}}}"
+    if isinstance(value, (list, tuple, set)):
+        return f"[{', '.join('...' if isinstance(one, (str, bytes)) else quote(one) for one in value)}]"
+    if not isinstance(value, str):
+        return repr(value)
+    first, _end, more = value.partition("\n")
+    shown = masked(first)
+    return f'"{shown[:_LONGEST_QUOTE]}{"..." if more or len(shown) > _LONGEST_QUOTE else value[len(first) :]}"'
+
+
+def quote_name(value: Any) -> str:
+    """A name or a command for a message, without what follows it."""
+    return quote(_head(value) if isinstance(value, str) else value)
+
+
+def _head(text: str) -> str:
+    """YAML reads {admin:secret} and {KEY=secret} as one key."""
+    return re.sub(r"(?s)(?<=\S)([:=\s]).+", r"\1...", text)
+
+
+def masked(text: str) -> str:
+    """The text without what looks like a secret."""
+    for pattern, shown in _SECRETS:
+        text = pattern.sub(shown, text)
+    return text
 
 
 def paired(text: str) -> bool:

@@ -148,7 +148,7 @@ def test_wrong(wishes: dict[str, Any], problem: str, remedy: str) -> None:
         ({"server_names": ["a b"]}, 'server_names "a b" is not a host name.', "Correct it, or remove it."),
         ({"options": ["+Indexes", "FollowSymLinks"]}, "options with and without a sign.",
          "Sign all of them or none, as Apache demands."),
-        ({"allow_override": "All\nInclude /x"}, 'allow_override "All\nInclude /x" is not what AllowOverride takes.',
+        ({"allow_override": "All\nInclude /x"}, 'allow_override "All..." is not what AllowOverride takes.',
          "Write None, All or FileInfo."),
         ({"headers": {"X Y": 1}}, 'headers has the name "X Y".', "Write {X-Frame-Options: DENY}."),
         ({"env": {"A": "a\nb"}}, "env A holds what apache2.conf cannot.", "Write one line, without ${."),

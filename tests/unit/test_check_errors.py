@@ -92,7 +92,7 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     ),
     "regex of two lines": (
         checked(regex="a\nb"),
-        f'{API}, check: regex "a\nb" is not a regular expression: it is no text in one line.',
+        f'{API}, check: regex "a..." is not a regular expression: it is no text in one line.',
         "Correct it. What only PCRE knows can stand in the lines of raw.",
     ),
     "regex for the beginning of the page": (
@@ -189,17 +189,17 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     ),
     "script with a pipe": (
         checked(type="misc", script="/bin/a | grep b"),
-        f'{API}, check: script "/bin/a | grep b" is not a path with plain arguments.',
+        f'{API}, check: script "/bin/a ..." is not a path with plain arguments.',
         COMMAND,
     ),
     "script with a variable": (
         checked(type="misc", script="/bin/a $HOME"),
-        f'{API}, check: script "/bin/a $HOME" is not a path with plain arguments.',
+        f'{API}, check: script "/bin/a ..." is not a path with plain arguments.',
         COMMAND,
     ),
     "script with a brace": (
         checked(type="misc", script="/bin/a }"),
-        f'{API}, check: script "/bin/a }}" is not a path with plain arguments.',
+        f'{API}, check: script "/bin/a ..." is not a path with plain arguments.',
         COMMAND,
     ),
     "script as a mapping": (

@@ -175,7 +175,7 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     ),
     "vip without address": (
         routed(vips=[{"label": "x"}]),
-        f"{A}, vip 0: {{'label': 'x'}} has no address.",
+        f"{A}, vip 0: {{label: ...}} has no address.",
         "Write an address, or {address: ..., interface: ...}.",
     ),
     "vip": (
@@ -248,7 +248,7 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     ),
     "route to nowhere": (
         routed(routes=[{"via": "192.0.2.1"}]),
-        f"{A}, route 0: {{'via': '192.0.2.1'}} goes nowhere.",
+        f"{A}, route 0: {{via: ...}} goes nowhere.",
         "Write {to: 198.51.100.0/24, via: 192.0.2.1}.",
     ),
     "route to no network": (
@@ -263,7 +263,7 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     ),
     "rule of nothing": (
         routed(rules=[{"table": 100}]),
-        f"{A}, rule 0: {{'table': 100}} selects nothing.",
+        f"{A}, rule 0: {{table: ...}} selects nothing.",
         "Write {from: ..., table: 100, priority: 1000}.",
     ),
     "unknown script": (
@@ -293,7 +293,7 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     ),
     "tracked without a name": (
         routed(track_scripts=[{"weight": 1}]),
-        f"{A}: track_scripts: {{'weight': 1}} has no name.",
+        f"{A}: track_scripts: {{weight: ...}} has no name.",
         "Write a name, or {name: ..., weight: -20}.",
     ),
     "notify": (
@@ -394,7 +394,7 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     ),
     "fifo without a path": (
         short(ha_web_notify_fifo={"script": "/bin/reader"}),
-        "ha_web_notify_fifo: {'script': '/bin/reader'} is no path.",
+        "ha_web_notify_fifo: {script: ...} is no path.",
         "Write /run/keepalived.fifo, or {path: ..., user: ..., script: ...}.",
     ),
     "timeouts": (

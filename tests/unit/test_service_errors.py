@@ -204,7 +204,7 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     ),
     "hook with a redirection": (
         long(service(quorum_up="/bin/a > /tmp/b")),
-        f'{API}: quorum_up "/bin/a > /tmp/b" is not a path with plain arguments.',
+        f'{API}: quorum_up "/bin/a ..." is not a path with plain arguments.',
         COMMAND,
     ),
     "hook without a slash": (
@@ -269,7 +269,7 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     ),
     "name that ends a comment": (
         long(service(real_servers=["web1", {"name": "a\nb", "address": "192.0.2.31"}])),
-        f'{API}, real server a\nb: name "a\nb" is not a name.',
+        f'{API}, real server a\nb: name "a..." is not a name.',
         CORRECT_IT,
     ),
     "tunnel of DR": (

@@ -277,7 +277,7 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     ),
     "real server without name": (
         long(service(real_servers=["web1", {"weight": 2}])),
-        f"{API}: real server {{'weight': 2}} has no name.",
+        f"{API}: real server {{weight: ...}} has no name.",
         "Write a host's name, {name: web1, weight: 2}, or {address: 192.0.2.21}.",
     ),
     "real server not in the inventory": (

@@ -8,6 +8,7 @@
       ( {{ __rehearse_plan.power_on }}
       ) >&2 || exit 1
       date +%s.%N
+    chdir: "{{ __rehearse_here }}"
   delegate_to: localhost
   become: false
   register: __rehearse_powered

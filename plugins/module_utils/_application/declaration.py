@@ -9,7 +9,7 @@ from itertools import combinations
 from typing import Any
 
 from .._apache import SERVER_NAME
-from .._fields import Entry, Problems, entries, quote
+from .._fields import Entry, Problems, entries, quote, quote_name
 from .model import GATES, HOMES, Application, is_below
 
 VARIABLE = "ha_web_applications"
@@ -46,6 +46,9 @@ _PATH = re.compile(r"/[A-Za-z0-9_./-]*")
 _PAGE = re.compile(r"/[!-~]*")
 _REF = re.compile(r"\w[\w./+@-]*")
 _GIT = re.compile(r"[a-z+]+://.+|[\w.-]+@[\w.-]+:.+|.+\.git/?")
+# In https://a:1/b@c/d the server is a or c. A guess could send a password to the wrong one.
+TWO_SERVERS = re.compile(r"[a-z+]+://[^/]*:[^/]*/.*@.*")
+TWO_SERVERS_PROBLEM = ("has a / in its password, or an @ in its path.", "Write that / as %2F, or that @ as %40.")
 _DOWNLOAD = re.compile(r"(https?|ftp)://.+\.(zip|tar|tgz|gz|bz2|xz)(\?.*)?")
 
 
@@ -115,6 +118,8 @@ def _source(entry: Entry) -> str:
         return ""
     if _DOWNLOAD.fullmatch(source.strip()):
         entry.problem("source is an archive on another machine.", "Download it, and name the file.")
+    elif TWO_SERVERS.fullmatch(source.strip()):
+        entry.problem(f"source {TWO_SERVERS_PROBLEM[0]}", TWO_SERVERS_PROBLEM[1])
     return source.strip()
 
 
@@ -135,8 +140,10 @@ def _files(entry: Entry) -> dict[str, str]:
     found = {}
     for name, content in entry.mapping("files").items():
         if not isinstance(content, str):
-            entry.problem(f"files {name} is not text.", "Write its content, or \"{{ lookup('file', 'PATH') }}\".")
-        elif name.endswith(".php") and "<?" not in content:
+            entry.problem(
+                f"files {quote_name(name)} is not text.", "Write its content, or \"{{ lookup('file', 'PATH') }}\"."
+            )
+        elif str(name).endswith(".php") and "<?" not in content:
             entry.problem(f"files {name} has no <?php: it would be shown.", "Write its content, not its path.")
         elif path := _inside(entry, "files", name):
             found[path] = content

@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
+from ansible_collections.lvs.ha_web.plugins.module_utils._fields import masked
 from ansible_collections.lvs.ha_web.plugins.module_utils._topology.build import build
 from ansible_collections.lvs.ha_web.plugins.module_utils._topology.declared.inventory import Inventory
 from ansible_collections.lvs.ha_web.plugins.module_utils._topology.model import TopologyError
@@ -71,10 +72,10 @@ def adopt(configurations: Mapping[str, str], addresses: Mapping[str, Sequence[st
         }
     }
     if not variables["ha_web_virtual_services"]:
-        return Adopted(
-            inventory, [*left, "there is no virtual_server: say in ha_web_virtual_services what the VIPs serve"]
-        )
-    return Adopted(inventory, left + _problems(inventory))
+        problems = ["there is no virtual_server: say in ha_web_virtual_services what the VIPs serve"]
+    else:
+        problems = _problems(inventory)
+    return Adopted(inventory, [*map(masked, left), *problems])
 
 
 def _host(addresses: Sequence[str], six: bool) -> dict[str, str]:

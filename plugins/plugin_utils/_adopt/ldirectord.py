@@ -15,6 +15,8 @@ _REAL = re.compile(
     r"(?P<first>[^\s>]+)(?:->(?P<last>\S+))?(?:\s+(?P<way>gate|masq|ipip))?(?:\s+(?P<weight>\d+))?(?P<rest>.*)"
 )
 _PORTS = {"http": 80, "https": 443, "ftp": 21, "smtp": 25, "domain": 53, "imap": 143, "pop3": 110}
+# Of databases and mail servers, of RADIUS, and a command that may be given one.
+_SECRET = ("passwd", "secret", "checkcommand")
 # They say how ldirectord runs, or what it is told below a virtual service.
 _READ = (
     "scheduler",
@@ -67,8 +69,13 @@ def services(name: str, text: str, left: list[str]) -> Iterator[dict[str, Any]]:
                 way = {"forwarding": _WAYS[found["way"]]} if found["way"] else {}
                 service["sorry_server"] = {"address": address, **({"port": port} if port else {}), **way}
         service["check"] = _check(last)
-        left += [f"{where}: {key}={value}" for key, value in last.items() if key not in (*_READ, "fallback")]
+        left += [f"{where}: {_shown(key, value)}" for key, value in last.items() if key not in (*_READ, "fallback")]
         yield {**service, "real_servers": servers}
+
+
+def _shown(key: str, value: str) -> str:
+    """Return a setting for a message."""
+    return f"{key}=..." if key.lower() in _SECRET else f"{key}={value}"
 
 
 def _blocks(text: str) -> Iterator[tuple[int, str, dict[str, list[str]]]]:

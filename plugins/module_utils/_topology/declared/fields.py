@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from dataclasses import fields
 from typing import Any
 
-from ..._fields import FILE, Entry, Problems, paired, quote
+from ..._fields import FILE, Entry, Problems, paired, quote_name
 from ..model import Hook
 
 VRIDS = (1, 255)
@@ -76,10 +76,12 @@ def _command(entry: Entry, key: str, value: Any) -> str:
     if found and FILE.fullmatch(found["path"]):
         return str(value)
     if found and not found["path"].startswith("/"):
-        entry.problem(f"{key} {quote(value)} does not begin with a slash.", "Write the absolute path of the script.")
+        entry.problem(
+            f"{key} {quote_name(value)} does not begin with a slash.", "Write the absolute path of the script."
+        )
     else:
         entry.problem(
-            f"{key} {quote(value)} is not a path with plain arguments.",
+            f"{key} {quote_name(value)} is not a path with plain arguments.",
             "keepalived starts no shell: write /path/to/script argument 'argument with spaces', "
             "and put the rest into the script.",
         )
