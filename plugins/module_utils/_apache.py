@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from ._fields import PORTS, REQUEST_TIME, Entry, Problems, entries, escaped, mappings, quote, whole
@@ -51,7 +51,11 @@ _LISTENER = re.compile(r"^\S+\s+\S+\s+\S+\s+(?P<address>\S+):(?P<port>[0-9]+)\s+
 
 @dataclass(frozen=True)
 class VirtualHost:
-    """One virtual host; php_socket is empty where it has no PHP."""
+    """One virtual host; php_socket is empty where it has no PHP.
+
+    Two fields are internal, and for the virtual hosts of applications. With root_scripts_only, no script runs that
+    somebody else owns. access_only has the folders, by URL, in which an .htaccess can only say who gets in.
+    """
 
     name: str
     server_names: Sequence[str]
@@ -71,6 +75,8 @@ class VirtualHost:
     access: Sequence[Mapping[str, Any]]
     env: Mapping[str, str]
     raw: Sequence[str]
+    root_scripts_only: bool
+    access_only: Mapping[str, str]
 
     @property
     def endpoint(self) -> str:
@@ -86,7 +92,7 @@ def read(values: Mapping[str, Any]) -> tuple[list[VirtualHost], list[Problem]]:
     """Read the role's variables by their names without apache_; what is wrong is left out and reported.
 
     ``pools`` are PHP-FPM's where somebody declares them, as the role php takes them; ``shares`` the folders of shared
-    storage.
+    storage and all others that applications write to; ``applications`` the names of those.
     """
     problems = Problems()
     pools = _pools(values.get("pools"))
@@ -103,6 +109,8 @@ def read(values: Mapping[str, Any]) -> tuple[list[VirtualHost], list[Problem]]:
         problems.add(_HOSTS, "no virtual hosts.", f"Write at least one: [{_EXAMPLE}].")
     for name, entry in entries(problems, _HOSTS, values.get("virtual_hosts") or [], VIRTUAL_HOST_KEYS, _EXAMPLE):
         host = _host(entry, name, defaults, pools, values.get("shares") or [])
+        if name in (values.get("applications") or []):
+            host = _of_application(host, values.get("shares") or [])
         for other in hosts:
             _same(entry, host, other)
         hosts.append(host)
@@ -228,7 +236,25 @@ def _host(
         access=_access(entry),
         env=_texts(entry, "env", _VARIABLE, "Write {APP_ENV: production}."),
         raw=_raw(entry),
+        root_scripts_only=False,
+        access_only={},
     )
+
+
+def _of_application(host: VirtualHost, shares: Sequence[str]) -> VirtualHost:
+    """Root owns all of a release, so what somebody else owns was written by PHP. An empty no_php trusts that too."""
+    folders = {"": host.document_root, **host.aliases}
+    urls = [*shared(folders, shares), *host.no_php]
+    if not host.no_php and host.allow_override != "None":
+        # They stay with allow_override, which does not reach aliases.
+        urls = [url for url in urls if _alias(folders, url)]
+    access_only = {url: folders[alias] + url.removeprefix(alias) for url in urls for alias in [_alias(folders, url)]}
+    return replace(host, root_scripts_only=bool(host.no_php), access_only=access_only)
+
+
+def _alias(folders: Mapping[str, str], url: str) -> str:
+    """The first alias that a URL lies in, as Apache chooses it; empty for the document root."""
+    return next((alias for alias in folders if alias and f"{url}/".startswith(f"{alias}/")), "")
 
 
 def _php(entry: Entry, pools: Mapping[str, Mapping[str, Any]] | None) -> tuple[str, str]:

@@ -45,6 +45,7 @@ def apache(**values: Any) -> str:
         "apache2.conf.j2",
         __apache_configured=apache_configuration(wishes),
         __apache_modules=_yaml("apache", "vars/main.yml")["__apache_modules"],
+        __apache_access_directives=_yaml("apache", "vars/main.yml")["__apache_access_directives"],
         __apache_health_path="/health",
         __apache_trusted=["127.0.0.1", "::1"],
         apache_modules=wishes["modules"],

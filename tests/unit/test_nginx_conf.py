@@ -57,6 +57,8 @@ def test_role_and_filters_have_the_same_defaults() -> None:
         *role,
         "nginx_listeners",
         "nginx_shares",
+        "nginx_local_folders",
+        "nginx_tls_checks",
         "nginx_request_time",
         "nginx_apache_aliases",
     }

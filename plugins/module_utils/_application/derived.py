@@ -19,6 +19,8 @@ from .model import MARK, Application, is_below
 
 Applications = Sequence[Application]
 _SESSIONS_SHARE = {"name": "shared"}
+# Laravel's releases have a link to it in their document root, called storage.
+_LARAVEL_UPLOADS = "storage/app/public"
 
 
 def shares(problems: Problems, declared: Any, value: Any, has_storage: bool) -> Any:
@@ -63,12 +65,24 @@ def virtual_hosts(value: Any, applications: Applications) -> Any:
 
 def stored(value: Sequence[str], applications: Applications) -> list[str]:
     """Folders on shared storage, also by their paths through a release."""
-    return [*value, *(f"{one.current}/{path}" for one in applications for path in one.shared)]
+    return [*value, *(folder for one in applications for folder in _in_release(one, one.shared))]
+
+
+def local(value: Sequence[str], applications: Applications) -> list[str]:
+    """Folders that applications write to on each server, also by their paths through a release."""
+    found = list(value)
+    for one in applications:
+        found += [*_in_release(one, one.local), *(one.links[path] for path in one.local)]
+    return found
 
 
 def written(value: Sequence[str], applications: Applications) -> list[str]:
-    """Those, and all others that an application may write to."""
-    return [*stored(value, applications), *(f"{one.current}/{path}" for one in applications for path in one.local)]
+    """Both kinds."""
+    return local(stored(value, applications), applications)
+
+
+def names(value: Sequence[str], applications: Applications) -> list[str]:
+    return [*value, *(one.name for one in applications)]
 
 
 def extensions(value: Any, applications: Applications) -> Any:
@@ -99,13 +113,20 @@ def placed(one: Application, hosts: Any, pools: Any, mounts: Mapping[str, str]) 
     )
 
 
+def _in_release(one: Application, paths: Sequence[str]) -> list[str]:
+    found = [f"{one.current}/{path}" for path in paths]
+    if one.public and any(is_below(_LARAVEL_UPLOADS, path) for path in paths):
+        found.append(f"{one.document_root}/storage")
+    return found
+
+
 def _directives(one: Application) -> list[str]:
     real = f"%{{file:{one.current}/{MARK}}}"
     held = "|".join(re.escape(path.rstrip("/")) for path in one.hold)
     waiting = [
         "# To open this file makes a request wait while a release changes the database.",
-        f"ProxyFCGISetEnvIf \"%{{REQUEST_URI}} =~ m#^({held})(/|$)# && -e '{one.gate}'"
-        f" && -z file('{one.gate}')\" HA_WEB_GATE open",
+        f"ProxyFCGISetEnvIf \"%{{REQUEST_URI}} =~ m#^({held})(/|$)# && %{{REQUEST_URI}} != '/health'"
+        f" && -e '{one.gate}' && -z file('{one.gate}')\" HA_WEB_GATE open",
     ]
     return [
         *(waiting if one.hold else []),

@@ -16,7 +16,7 @@ from typing import Any
 from .fields import text
 from .files import EVERYTHING, Left, left_to_apache
 from .general import PASSED
-from .model import Action, Declaration, Pool, Settings, Site
+from .model import HEALTH, Action, Declaration, Pool, Settings, Site
 from .pools import STORAGE, TLS_TWIN
 from .sites import HIDDEN, SCRIPT
 
@@ -33,6 +33,28 @@ _HIDDEN_FILE = {
     "entries": [[text(rf"~(?s)^(?<hidden_path>.*?{HIDDEN}[^/]*)"), "$document_root$hidden_path"], ["default", '""']],
 }
 _CHALLENGE = "^~ /.well-known/acme-challenge/"
+# In the location of /health: it would inherit what raw says of the whole site, or of all sites.
+_EXEMPT = (
+    "satisfy any;",
+    "allow all;",
+    "limit_req_dry_run on;",
+    "limit_req_log_level info;",
+    "limit_conn_dry_run on;",
+    "limit_conn_log_level info;",
+    "# One of its own, which never applies, replaces the site's error pages.",
+    f"error_page 599 {HEALTH};",
+)
+# Anybody may ask, so the pool gets nothing of the request but its host: no other page can be had by this way.
+_BARE_REQUEST = (
+    f"rewrite ^ {HEALTH}? break;",
+    "proxy_method GET;",
+    "proxy_pass_request_headers off;",
+    "proxy_pass_request_body off;",
+    'proxy_set_header Content-Length "";',
+    'proxy_set_header Connection "";',
+    *PASSED,
+    "proxy_cache off;",
+)
 _WHY = {STORAGE: "On shared storage, for which no worker of nginx waits.", "apache": "Apache's rules protect it."}
 
 
@@ -122,6 +144,9 @@ class _Builder:
         root = "/nonexistent" if Left(EVERYTHING, STORAGE) in self._left(site) else site.root
         lines += [f"root {root};", f"client_max_body_size {site.body_size};"]
         lines += self._headers(site)
+        if site.health:
+            # No return, rewrite or if that follows in the server applies to it.
+            lines.append(f"if ($uri = {HEALTH}) {{ break; }}")
         lines.append(f"if (-e {self._hidden(site)}) {{ return 404; }}")
         return {
             "item": site.item,
@@ -151,15 +176,18 @@ class _Builder:
         """What comes before every route."""
         found = []
         if site.health:
-            lines = ["access_log off;"]
+            lines = ["access_log off;", *_EXEMPT]
             if self.declared.values["unhealthy_files"]:
                 # The state of a moment ago is of no use.
                 lines.append("open_file_cache off;")
             for file in self.declared.values["unhealthy_files"]:
                 lines.append(f"if (-e {file}) {{ return 503; }}")
             name = self.declared.values["health_pool"]
-            lines += self._pass(self.pools[name], None) if name else ["default_type text/plain;", 'return 200 "ok\\n";']
-            found.append(_location("= /health", lines))
+            if name:
+                lines += [*_BARE_REQUEST, *self._pass(self.pools[name], None)]
+            else:
+                lines += ["default_type text/plain;", 'return 200 "ok\\n";']
+            found.append(_location(f"= {HEALTH}", lines))
         found.append(_location(_PRIVATE, ["return 404;"]))
         return found
 

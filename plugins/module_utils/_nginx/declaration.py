@@ -26,6 +26,9 @@ DEFAULTS: dict[str, Any] = {
     "apache_files": [],
     "apache_aliases": {},
     "shares": [],
+    # Internal: the folders that applications write to on this host, and the directors' checks of it over TLS.
+    "local_folders": [],
+    "tls_checks": [],
     # Seconds that PHP has for a request.
     "request_time": 60,
     "document_root": "/var/www/html",
@@ -100,6 +103,8 @@ def read(given: Mapping[str, Any], address_of: AddressOf) -> tuple[Declaration, 
         # Checked by the role apache.
         "apache_aliases": role.mapping("apache_aliases"),
         "shares": role.words("shares", fields.PATH, "a path", "Write an absolute path."),
+        "local_folders": role.items("local_folders"),
+        "tls_checks": role.items("tls_checks"),
         "cache_size": fields.size(role, "cache_size", "512m"),
         "resolvers": role.addresses("resolvers"),
         "raw": fields.raw(problems, "nginx_raw", values["raw"]),

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from .._fields import CORRECT, PORTS, Entry, Problems, escaped, paired, quote, whole
@@ -83,12 +83,24 @@ def raw(problems: Problems, item: str, value: Any) -> list[str]:
     if not isinstance(value, list) or not all(isinstance(line, str) and line.isprintable() for line in value):
         problems.add(item, "not a list of lines.", "Write a list of strings, one line of nginx.conf each.")
         return []
-    # What stands in quotes or comments is no brace.
-    bare = re.sub(r"\\.|\"(\\.|[^\"\\])*\"|'(\\.|[^'\\])*'|(?m:(?<!\S)#.*$)", "", "\n".join(value))
-    if not paired(bare):
+    if not paired(_bare(value)):
         problems.add(item, "its braces do not pair.", "Close what it opens, and nothing else.")
         return []
     return list(value)
+
+
+def _bare(lines: Sequence[str]) -> str:
+    """Without what stands in quotes or comments."""
+    return re.sub(r"\\.|\"(\\.|[^\"\\])*\"|'(\\.|[^'\\])*'|(?m:(?<!\S)#.*$)", "", "\n".join(lines))
+
+
+def setting(lines: Sequence[str], name: str) -> str:
+    """The value of a directive among raw lines, outside their blocks; empty where it is not there."""
+    outside, blocks = _bare(lines), 1
+    while blocks:
+        outside, blocks = re.subn(r"\{[^{}]*\}", ";", outside)
+    found = re.search(rf"(?:^|;)\s*{name}\s+([^;]*?)\s*;", outside)
+    return found[1] if found else ""
 
 
 def regex(entry: Entry, key: str, expression: str) -> None:

@@ -35,10 +35,13 @@ def left_to_apache(declared: Declaration, site: Site) -> Iterator[Left]:
     if not any(pool.name == site.pool and pool.item == APACHE for pool in declared.pools):
         return
     root, shares = site.root.rstrip("/"), declared.values["shares"]
+    folders = {"": root, **declared.values["apache_aliases"]}
     if any(f"{root}/".startswith(f"{share}/") for share in shares):
         yield Left(EVERYTHING, STORAGE)
     else:
-        for path in dict.fromkeys(shared({"": root, **declared.values["apache_aliases"]}, shares)):
+        for path in dict.fromkeys(shared(folders, shares)):
             yield Left(path, STORAGE)
-    for path in declared.values["apache_files"]:
-        yield Left(path.rstrip("/") or EVERYTHING, site.pool)
+    # An application may write an .htaccess into its folders at any time.
+    protected = [*declared.values["apache_files"], *shared(folders, declared.values["local_folders"])]
+    for path in dict.fromkeys(one.rstrip("/") or EVERYTHING for one in protected):
+        yield Left(path, site.pool)

@@ -5,15 +5,25 @@
 from __future__ import annotations
 
 import ipaddress
+import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
+from fnmatch import fnmatchcase
 
 from .._problems import Problem
-from .model import Declaration, Site
+from .fields import setting
+from .model import HEALTH, Declaration, Site
 from .pools import APACHE
 
 # nginx follows the chain of maps no deeper than a hundred.
 CONDITIONS = 90
+# What refuses a client before nginx looks at the path, and what to write instead.
+_BEFORE_THE_PATH = {
+    "ssl_verify_client": "Write 'ssl_verify_client optional;' and, in the site's raw, "
+    "'if ($ssl_client_verify != SUCCESS) { return 403; }', which does not apply to /health.",
+    "ssl_reject_handshake": "Remove it, or give the service a virtual_host of another site.",
+}
 
 
 def names_differ(declared: Declaration) -> Iterator[Problem]:
@@ -167,6 +177,36 @@ def stapling_can_ask(declared: Declaration) -> Iterator[Problem]:
             )
 
 
+def health_checks_get_in(declared: Declaration) -> Iterator[Problem]:
+    """All else in raw does not apply to /health."""
+    checked = [_site_for(declared, one["port"], one["host"]) for one in declared.values["tls_checks"]]
+    for site in declared.sites:
+        for name, remedy in _BEFORE_THE_PATH.items():
+            # The server that only redirects has no raw.
+            own = "" if "://" in site.redirect else setting(site.settings.raw, name)
+            if site in checked and (own or setting(declared.values["raw"], name)) == "on":
+                item = f"{site.item}, raw" if own else "nginx_raw"
+                yield Problem(item, f'{name} on refuses the health checks of the site "{site.name}".', remedy)
+
+
+def health_has_one_location(declared: Declaration) -> Iterator[Problem]:
+    for site in declared.sites:
+        if site.health and any(re.match(rf"\s*location\s*=\s*{HEALTH}\s*(\{{|$)", one) for one in site.settings.raw):
+            yield Problem(f"{site.item}, raw", f"a second location for {HEALTH}.", "Remove it, or write health: false.")
+
+
+def _site_for(declared: Declaration, port: int, host: str) -> Site | None:
+    """Who answers to a name at a port of TLS: by the name itself, a wildcard, an expression, or as the default."""
+    sites = [site for site in declared.sites if site.tls and port in site.tls.ports]
+    names = [(name, site) for site in sites for name in site.server_names if host]
+    for name, site in sorted(names, key=lambda one: (one[0].startswith("~"), "*" in one[0])):
+        # nginx knows more expressions than Python.
+        with suppress(re.error):
+            if re.search(name[1:], host) if name.startswith("~") else fnmatchcase(host.lower(), name):
+                return site
+    return declared.defaults()[port] if sites else None
+
+
 def _on_loopback(declared: Declaration) -> dict[int, str]:
     """Ports of pools there, with the first that has each."""
     found: dict[int, str] = {}
@@ -198,6 +238,8 @@ RULES: tuple[Callable[[Declaration], Iterable[Problem]], ...] = (
     routes_are_followed,
     settings_have_a_meaning,
     stapling_can_ask,
+    health_checks_get_in,
+    health_has_one_location,
 )
 
 

@@ -62,6 +62,13 @@ argument_specs:
         type: int
         version_added: 0.4.0
         default: 8087
+  htaccess:
+    short_description: Warn of .htaccess files that deny access and have no effect
+    version_added: 0.5.0
+    description:
+      - Searches document roots and aliases for up to 10 seconds, and changes nothing. Each warning names the open paths
+        and the setting that closes them. It also names links to folders in which PHP can write scripts that would run.
+    options: {}
   uninstall:
     short_description: Leave a node as the role found it
     version_added: 0.3.0

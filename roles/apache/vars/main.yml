@@ -19,6 +19,11 @@ __apache_modules:
   [mpm_event, authz_core, authz_host, alias, dir, mime, env, headers, setenvif, remoteip, reqtimeout, status, proxy,
    proxy_fcgi, access_compat, auth_basic, authn_core, authn_file, authz_user, autoindex, deflate, filter, negotiation]
 
+# All that an .htaccess can say where PHP can write. With <If>, handlers or rewrite rules it could run a script.
+__apache_access_directives:
+  [Require, Order, Allow, Deny, AuthType, AuthName, AuthUserFile, AuthBasicProvider, <RequireAll, <RequireAny,
+   <RequireNone, <Files, <FilesMatch, <Limit, <LimitExcept, <IfModule, <IfVersion]
+
 __apache_health_path: /health
 __apache_trusted: "{{ ['127.0.0.1', '::1'] + apache_trusted_proxies }}"
 
@@ -37,6 +42,7 @@ __apache_wishes:
   pools: "{{ php_pools | default(none) }}"
   shares: "{{ __apache_node.mounts | default([]) | map(attribute='path')
     | lvs.ha_web.with_applications('written', ha_web_applications | default([])) }}"
+  applications: "{{ [] | lvs.ha_web.with_applications('names', ha_web_applications | default([])) }}"
 # Without a topology, nothing is known of virtual services and shared storage.
 __apache_node: "{{ ha_web_topology.nodes[inventory_hostname] | default({}) }}"
 __apache_listeners: "{{ __apache_node.listeners | default([]) }}"
@@ -44,3 +50,9 @@ __apache_removed: "{{ q('ansible.builtin.varnames', '^apache_php_socket$') }}"
 __apache_errors: "{{ __apache_wishes
   | lvs.ha_web.apache_errors(__apache_removed, __apache_listeners, __apache_found.stdout) }}"
 __apache_configured: "{{ __apache_wishes | lvs.ha_web.apache_configuration }}"
+# Not env and the like, which may hold secrets.
+__apache_searched: "{{ __apache_configured.virtual_hosts | map('dict2items') | map('selectattr', 'key', 'in',
+  ['name', 'document_root', 'aliases', 'allow_override', 'access', 'access_only', 'no_php', 'php_socket',
+  'root_scripts_only']) | map('items2dict') }}"
+# Where the play has the role nginx, the variable may be its default, which follows access and allow_override.
+__apache_own_nginx_files: "{{ __nginx_role is undefined or 'nginx_apache_files' in hostvars[inventory_hostname] }}"

@@ -24,6 +24,19 @@ __nginx_http2_by_listen: "{{ ansible_facts['distribution_major_version'] == '12'
 __nginx_node: "{{ ha_web_topology.nodes[inventory_hostname] | default({'listeners': []}) }}"
 __nginx_listeners: "{{ nginx_listeners | default(__nginx_node.listeners) }}"
 
+# The ports at which the directors check this host over TLS, and the names that they ask for.
+__nginx_tls_checks: >-
+  {%- set found = [] -%}
+  {%- for service in ha_web_topology.virtual_services | default([]) -%}
+  {%- for server in service.real_servers | selectattr('name', 'eq', inventory_hostname) -%}
+  {%- for check, url in (server.checks or service.checks) | selectattr('type', 'eq', 'https') | subelements('urls') -%}
+  {%- set host = url.virtual_host or check.virtual_host or server.virtual_host or service.virtual_host -%}
+  {%- set added = found.append({'port': check.port or server.port, 'host': host}) -%}
+  {%- endfor -%}
+  {%- endfor -%}
+  {%- endfor -%}
+  {{ found }}
+
 # What Apache's virtual hosts say of files, where somebody declares them.
 __nginx_hosts: "{{ apache_virtual_hosts | default([{}])
   | lvs.ha_web.with_applications('virtual_hosts', ha_web_applications | default([])) }}"
@@ -44,6 +57,8 @@ __nginx_wishes:
   apache_aliases: "{{ __nginx_hosts | map(attribute='aliases', default={}) | list | combine }}"
   shares: "{{ nginx_shares | default(__nginx_node.mounts | default([]) | map(attribute='path'))
     | lvs.ha_web.with_applications('stored', ha_web_applications | default([])) }}"
+  local_folders: "{{ [] | lvs.ha_web.with_applications('local', ha_web_applications | default([])) }}"
+  tls_checks: "{{ __nginx_tls_checks }}"
   document_root: "{{ nginx_document_root }}"
   listeners: "{{ __nginx_listeners }}"
   extra_ports: "{{ nginx_extra_ports + __nginx_transition.former if __nginx_transition.former | default([])

@@ -1,0 +1,56 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""What an .htaccess denies."""
+
+from __future__ import annotations
+
+import re
+
+# By access directives: the whole folder to everybody; some files, or to some clients; scripts alone.
+ALL, SOME, SCRIPTS = "all", "some", "scripts"
+# By other directives: they refuse requests; they send them elsewhere, which may be to a script that asks for a login.
+FORBIDS, REWRITES = "forbids", "rewrites"
+
+_NOBODY = re.compile(r"require all denied|deny from all")
+_LETS_IN = re.compile(r"allow from |require (?!all denied)")
+_RESTRICTS = re.compile(r"deny from |require (?!all granted)")
+_FORBIDS = re.compile(r"rewriterule .* \[(\S*,)?(f|forbidden|g|gone|r=4\d\d)[],]|redirect(match)? (4\d\d|gone) ")
+_TRANSPARENT = ("<ifmodule", "<ifversion", "<requireall", "<requireany")
+# Apache refuses these files anyway.
+_HIDDEN = re.compile(r"""<files(match)? (~ )?["']?(\^\\?\.|\\?\.ht|\^\.\*\\\.\(?\[hh\])(?![*+])[^|]*>""")
+_SCRIPTS = re.compile(r"<files(match)? .*ph[p(t\[]")
+_DEEPEST = 20
+
+
+def denials(text: str) -> set[str]:
+    """Return the kinds that a file has."""
+    found: set[str] = set()
+    sections: list[str] = []
+    lines = [" ".join(line.split())[:500] for line in text.lower().replace("\\\n", " ").splitlines()]
+    for line in lines:
+        if line.startswith("</"):
+            sections = sections[:-1]
+        elif line.startswith("<"):
+            sections = [*sections[-_DEEPEST:], line]
+        elif _RESTRICTS.match(line):
+            found |= _kind(line, [one for one in sections if not one.startswith(_TRANSPARENT)])
+        elif _FORBIDS.match(line):
+            found.add(FORBIDS)
+        elif line.startswith("rewriterule "):
+            found.add(REWRITES)
+    lets_in = any(map(_LETS_IN.match, lines))
+    if not lets_in and not found and any(line.replace(" ", "") == "orderallow,deny" for line in lines):
+        # It denies by itself.
+        found |= _kind("deny from all", [one for one in lines if one.startswith("<files")][:1])
+    return found - {ALL} | {SOME} if lets_in and ALL in found else found
+
+
+def _kind(line: str, sections: list[str]) -> set[str]:
+    if any(one.startswith(("<if ", "<else")) for one in sections):
+        return {FORBIDS}
+    if any(map(_HIDDEN.match, sections)):
+        return set()
+    if any(map(_SCRIPTS.match, sections)):
+        return {SCRIPTS}
+    everything = all(re.fullmatch(r"""<files ["']?\*["']?>""", one) for one in sections)
+    return {ALL if everything and _NOBODY.match(line) else SOME}

@@ -1,0 +1,164 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""The search through folders, as Apache's user and in a process of its own: a share may never answer."""
+
+from __future__ import annotations
+
+import json
+import os
+import pwd
+import queue
+import select
+import signal
+import stat
+import threading
+import time
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from typing import NamedTuple
+
+from .._application.model import is_below
+from .denials import denials
+
+# A link that leads to where PHP can write; a folder whose search has not ended.
+LINK, UNFINISHED = "link", "unfinished"
+# A silent share holds one of them, and the others go on.
+_THREADS = 8
+_LARGEST = 256 * 1024
+_GRACE_S = 5
+
+
+class Found(NamedTuple):
+    """The kind is one of the above, or of the denials."""
+
+    host: str
+    url: str
+    kind: str
+
+
+@dataclass(frozen=True)
+class Folder:
+    """Nothing is looked at below the URLs in ``skipped``. ``start`` is the URL of the last alias, link or share."""
+
+    host: str
+    url: str
+    path: str
+    skipped: tuple[str, ...]
+    start: str
+    # The real folders of the links on the way: a link to above one of them is a loop.
+    linked_from: tuple[str, ...] = ()
+    is_link: bool = False
+
+
+def search(folders: Sequence[Folder], writable: Sequence[str], user: str, seconds: float) -> list[Found]:
+    """Return what is found within the time, the upper folders first."""
+    reading, writing = os.pipe()
+    child = os.fork()
+    if not child:
+        try:
+            _detach(writing, user)
+            found = _Search(writable).run(folders, seconds)
+            with open(writing, "w", encoding="ascii") as pipe:
+                print(json.dumps(found), file=pipe)
+        finally:
+            os._exit(0)
+    os.close(writing)
+    with open(reading, encoding="ascii") as pipe:
+        answer = pipe.readline() if select.select([pipe], [], [], seconds + _GRACE_S)[0] else ""
+    os.kill(child, signal.SIGKILL)
+    # Not even that ends a process which waits for some file systems.
+    threading.Thread(target=os.waitpid, args=(child, 0), daemon=True).start()
+    if not answer:
+        return [Found(one.host, one.url, UNFINISHED) for one in folders]
+    return [Found(*one) for one in json.loads(answer)]
+
+
+def _detach(kept: int, user: str) -> None:
+    """Hold none of Ansible's connections open, and stop being root: PHP may have made any link."""
+    os.closerange(0, kept)
+    os.closerange(kept + 1, 65536)
+    if os.getuid() == 0:
+        account = pwd.getpwnam(user)
+        os.initgroups(user, account.pw_gid)
+        os.setgid(account.pw_gid)
+        os.setuid(account.pw_uid)
+
+
+class _Search:
+    def __init__(self, writable: Sequence[str]) -> None:
+        self._writable = writable
+        self._waiting: queue.SimpleQueue[Folder] = queue.SimpleQueue()
+        self._changed = threading.Condition()
+        self._unfinished: set[Folder] = set()
+        self._found: set[Found] = set()
+
+    def run(self, folders: Sequence[Folder], seconds: float) -> list[Found]:
+        end = time.monotonic() + seconds
+        for folder in folders:
+            self._add(folder)
+        for _number in range(_THREADS):
+            threading.Thread(target=self._work, daemon=True).start()
+        with self._changed:
+            self._changed.wait_for(lambda: not self._unfinished, end - time.monotonic())
+            return sorted(self._found | {Found(one.host, one.start, UNFINISHED) for one in self._unfinished})
+
+    def _add(self, folder: Folder) -> None:
+        if not any(is_below(folder.url, url) for url in folder.skipped):
+            with self._changed:
+                self._unfinished.add(folder)
+            self._waiting.put(folder)
+
+    def _tell(self, folder: Folder, kind: str) -> None:
+        with self._changed:
+            self._found.add(Found(folder.host, folder.url, kind))
+
+    def _work(self) -> None:
+        while True:
+            folder = self._waiting.get()
+            # What Apache's user cannot read is not served either.
+            with suppress(OSError):
+                self._visit(folder)
+            with self._changed:
+                self._unfinished.discard(folder)
+                if not self._unfinished:
+                    self._changed.notify()
+
+    def _visit(self, folder: Folder) -> None:
+        path = os.path.realpath(folder.path) if folder.url == folder.start else folder.path
+        if folder.is_link:
+            if any(is_below(one, path) for one in folder.linked_from) or not os.path.isdir(path):
+                return
+            if self._is_writable(path) and not self._is_writable(folder.linked_from[-1]):
+                self._tell(folder, LINK)
+        with suppress(OSError):
+            for kind in denials(_read(f"{path}/.htaccess")):
+                self._tell(folder, kind)
+        # The links among uploads may lead anywhere. A site that is on a share as a whole has links of its own.
+        follows = folder.start == "" or not self._is_writable(path)
+        with os.scandir(path) as entries:
+            for entry in entries:
+                hidden = entry.name.startswith(".") and entry.name != ".well-known"
+                link = entry.is_symlink()
+                if not hidden and (follows if link else entry.is_dir(follow_symlinks=False)):
+                    url = f"{folder.url}/{entry.name}"
+                    start = url if link or entry.path in self._writable else folder.start
+                    way = (*folder.linked_from, path) if link else folder.linked_from
+                    self._add(replace(folder, url=url, path=entry.path, start=start, linked_from=way, is_link=link))
+
+    def _is_writable(self, path: str) -> bool:
+        return any(is_below(path, one) for one in self._writable)
+
+
+def _read(path: str) -> str:
+    """Without waiting for a FIFO, or reading a device."""
+    with open(os.open(path, os.O_RDONLY | os.O_NONBLOCK), "rb") as file:
+        return file.read(_LARGEST).decode(errors="replace") if stat.S_ISREG(os.fstat(file.fileno()).st_mode) else ""
+
+
+def starts(name: str, folders: Mapping[str, str], closed: Sequence[str]) -> list[Folder]:
+    """Return the document root and the aliases of a virtual host; ``folders`` has them by URL."""
+    return [
+        Folder(name, url, path, (*closed, *(other for other in folders if not is_below(url, other))), url)
+        for url, path in folders.items()
+    ]

@@ -1,0 +1,84 @@
+#!/usr/bin/python
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The .htaccess files that deny access and have no effect."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: htaccess_info
+short_description: Warn of .htaccess files that deny access and have no effect
+version_added: 0.5.0
+author:
+  - The lvs.ha_web authors (@lvs)
+description:
+  - Internal to the role C(apache); it may change in any release.
+  - Searches the document roots and aliases as Apache's user, and warns of each path that is open, with the setting that
+    closes it.
+options:
+  virtual_hosts:
+    description: As P(lvs.ha_web.apache_configuration#filter) returns them.
+    type: list
+    elements: dict
+    required: true
+  writable:
+    description: Shares, and the other folders that applications write to.
+    type: list
+    elements: str
+    default: []
+  nginx_files:
+    description: C(nginx_apache_files), where the inventory sets it.
+    type: list
+    elements: str
+  seconds:
+    description: When the search is cut short.
+    type: float
+    default: 10
+extends_documentation_fragment:
+  - lvs.ha_web.read_only
+  - lvs.ha_web.platform.linux
+"""
+
+EXAMPLES = r"""
+- name: Look for .htaccess files that have no effect
+  lvs.ha_web.htaccess_info:
+    virtual_hosts: "{{ ({'virtual_hosts': [{'name': 'site'}]} | lvs.ha_web.apache_configuration).virtual_hosts }}"
+"""
+
+RETURN = r"""
+findings:
+  description: The warnings.
+  returned: success
+  type: list
+  elements: str
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.advice import Site
+from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.search import search
+from ansible_collections.lvs.ha_web.plugins.module_utils._php import WEB_USER
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleModule(
+        {
+            "virtual_hosts": {"type": "list", "elements": "dict", "required": True},
+            "writable": {"type": "list", "elements": "str", "default": []},
+            "nginx_files": {"type": "list", "elements": "str"},
+            "seconds": {"type": "float", "default": 10},
+        },
+        supports_check_mode=True,
+    )
+    writable = module.params["writable"]
+    sites = [Site(host, writable, module.params["nginx_files"]) for host in module.params["virtual_hosts"]]
+    found = search([one for site in sites for one in site.folders()], writable, WEB_USER, module.params["seconds"])
+    findings = [words for site in sites for words in site.warnings(found)]
+    for words in findings:
+        module.warn(words)
+    module.exit_json(changed=False, findings=findings)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,10 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+# Ansible shows a warning once, however many servers give it.
+- name: Look for .htaccess files that deny access and have no effect
+  lvs.ha_web.htaccess_info:
+    virtual_hosts: "{{ __apache_searched }}"
+    writable: "{{ __apache_wishes.shares }}"
+    nginx_files: "{{ nginx_apache_files | default(omit) if __apache_own_nginx_files else omit }}"
+  register: __apache_htaccess
