@@ -68,6 +68,14 @@
         - name: Let other runs in
           ansible.builtin.import_tasks: tasks/unclaim.yml
 
+    - name: Warn of folders that an .htaccess should protect
+      ansible.builtin.include_role:
+        name: lvs.ha_web.apache
+        tasks_from: htaccess
+      vars:
+        # Nothing is installed here.
+        packages_installed: {}
+
     - name: Wait for servers that were lost on the way
       ansible.builtin.include_tasks: tasks/await_lost.yml
       when: deploy_missing | length > 0 and return_timeout | default(300) | int > 0

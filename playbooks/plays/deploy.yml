@@ -351,6 +351,13 @@
       when: __nfs_host.units | default([]) is not subset(ha_web_topology.nodes[inventory_hostname].mounts
         | map(attribute='unit'))
 
+    - name: Warn of folders that an .htaccess should protect
+      ansible.builtin.include_role:
+        name: lvs.ha_web.apache
+        tasks_from: htaccess
+        apply: {tags: [apache, application]}
+      tags: [apache, application]
+
 - name: Real servers, done with the VIPs that the directors no longer send to them
   hosts: "{{ ['web', 'ha_web_servers'] | select('in', groups) }}"
   gather_facts: false
