@@ -36,7 +36,7 @@
           else 'batch ' ~ size ~ ' would take all ' ~ smallest ~ ' servers of a service out at once. Make it smaller.'
           if wanted == 'web' and size | int >= smallest | int
           else update_tasks ~ ' is not there. Give the path of a file of tasks.'
-          if update_tasks is defined and update_tasks is not exists else '' }}"
+          if update_tasks is defined and update_tasks | lvs.ha_web.controller_path is not exists else '' }}"
 
 - name: Web servers
   hosts: "{{ (tier | default('web') == 'web') | ternary(['web'], []) | select('in', groups) }}"

@@ -12,7 +12,7 @@
   when: update_packages | default([]) | length > 0
 
 - name: Do what is wanted besides
-  ansible.builtin.include_tasks: "{{ update_tasks }}"
+  ansible.builtin.include_tasks: "{{ update_tasks | lvs.ha_web.controller_path }}"
   when: update_tasks is defined
 
 - name: Apply a role

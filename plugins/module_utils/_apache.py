@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from ._fields import PORTS, REQUEST_TIME, Entry, Problems, entries, escaped, mappings, quote, whole
+from ._fields import PORTS, REQUEST_TIME, Entry, Problems, entries, escaped, mappings, quote, quote_name, whole
 from ._php import SOCKET
 from ._problems import Problem
 
@@ -298,7 +298,7 @@ def _texts(entry: Entry, key: str, pattern: re.Pattern[str], remedy: str) -> dic
     for name, value in entry.mapping(key).items():
         text = str(value)
         if not pattern.fullmatch(name):
-            entry.problem(f"{key} has the name {quote(name)}.", remedy)
+            entry.problem(f"{key} has the name {quote_name(name)}.", remedy)
         elif value is None or isinstance(value, (list, dict)) or not text.isprintable() or "${" in text:
             entry.problem(f"{key} {name} holds what apache2.conf cannot.", "Write one line, without ${.")
         else:

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from . import _php
-from ._fields import Entry, Problems, quote, whole
+from ._fields import Entry, Problems, quote, quote_name, whole
 from ._problems import Problem
 
 PROVIDERS = ("auto", "native", "compat")
@@ -399,8 +399,10 @@ def _control(problems: Problems, values: Mapping[str, Any]) -> None:
         problems.add(variable, "nobody may see the control page.", "Write {NAME: PASSWORD}, from a vault.")
     for name, password in users.items() if isinstance(users, dict) else ():
         if not isinstance(name, str) or not _USER.fullmatch(name):
-            problems.add(variable, f"{quote(name)} is no name for a user.", "Use letters, digits, dots and hyphens.")
-        if not isinstance(password, str) or not _LEAST <= len(password) <= _MOST or not password.isprintable():
+            problems.add(
+                variable, f"{quote_name(name)} is no name for a user.", "Use letters, digits, dots and hyphens."
+            )
+        elif not isinstance(password, str) or not _LEAST <= len(password) <= _MOST or not password.isprintable():
             problems.add(
                 variable, f"the password of {name} cannot be used.", f"Take {_LEAST} to {_MOST} characters of one line."
             )

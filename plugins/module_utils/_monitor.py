@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ._fields import Entry, Problems, ip, mappings, quote
+from ._fields import Entry, Problems, ip, mappings, quote, quote_name
 from ._problems import Problem
 from ._topology.control import keepalived_weighs
 from ._topology.model import endpoint
@@ -89,7 +89,7 @@ def _user(found: Problems, item: str, declared: dict[str, Any], names: set[str],
     name = declared.get("name")
     if not isinstance(name, str) or not _USER.fullmatch(name):
         what = "has a colon, at which the file of users ends a name" if ":" in str(name) else "is no name of a user"
-        found.add(item, f"{quote(name)} {what}.", "Use 1 to 64 letters, digits, dots, hyphens, underscores and @.")
+        found.add(item, f"{quote_name(name)} {what}.", "Use 1 to 64 letters, digits, dots, hyphens, underscores and @.")
     else:
         item = f'{item} "{name}"'
         if name in names:

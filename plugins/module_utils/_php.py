@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import quote as encode
 
-from ._fields import CORRECT, PORTS, REQUEST_TIME, Entry, Problems, entries, escaped, quote, whole
+from ._fields import CORRECT, PORTS, REQUEST_TIME, Entry, Problems, entries, escaped, quote, quote_name, whole
 from ._problems import Problem
 
 WEB_USER = "www-data"
@@ -318,7 +318,9 @@ def _php(entry: Entry, name: str, sessions: Sessions, path: str, terminate: int)
     for key, pattern in (("env", _VARIABLE), ("php_value", _SETTING), ("php_admin_value", _SETTING)):
         for setting, value in entry.mapping(key).items():
             if not pattern.fullmatch(setting):
-                entry.problem(f"{key} has the name {quote(setting)}.", "Use letters, digits, dots and underscores.")
+                entry.problem(
+                    f"{key} has the name {quote_name(setting)}.", "Use letters, digits, dots and underscores."
+                )
             elif key != "env" and setting == _VALIDATION:
                 entry.problem(
                     f"{key} sets {setting}.", "Remove it: the role turns it on where pools have several users."

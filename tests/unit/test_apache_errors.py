@@ -150,7 +150,7 @@ def test_wrong(wishes: dict[str, Any], problem: str, remedy: str) -> None:
          "Sign all of them or none, as Apache demands."),
         ({"allow_override": "All\nInclude /x"}, 'allow_override "All..." is not what AllowOverride takes.',
          "Write None, All or FileInfo."),
-        ({"headers": {"X Y": 1}}, 'headers has the name "X Y".', "Write {X-Frame-Options: DENY}."),
+        ({"headers": {"X Y": 1}}, 'headers has the name "X ...".', "Write {X-Frame-Options: DENY}."),
         ({"env": {"A": "a\nb"}}, "env A holds what apache2.conf cannot.", "Write one line, without ${."),
         ({"aliases": {"media": "/srv"}}, 'aliases has "media".', "Write {/media: /srv/media}."),
         ({"aliases": {"/media": "srv"}}, 'aliases /media "srv" is not an absolute path.',

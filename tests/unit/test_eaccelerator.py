@@ -321,7 +321,7 @@ def test_a_pool_that_may_tells_of_the_cache(pools: list[dict[str, Any]], wanted:
         ),
         (wishes(control_users={"a": "12345678"}), "eaccelerator_control_users: there is no control", "Set ha_web_"),
         (wishes(**{**CONTROL, "control_users": {}}), "eaccelerator_control_users: nobody may see", "Write {NAME:"),
-        (wishes(**{**CONTROL, "control_users": {"a:b": "12345678"}}), 'eaccelerator_control_users: "a:b" is', "Use"),
+        (wishes(**{**CONTROL, "control_users": {"a:b": "12345678"}}), 'eaccelerator_control_users: "a:..." is', "Use"),
         (wishes(**{**CONTROL, "control_users": {"a": "short"}}), "eaccelerator_control_users: the password of a", "T"),
         (wishes(**{**CONTROL, "control_users": {"a": "1234567\n8"}}), "eaccelerator_control_users: the password", "T"),
         (wishes(**{**CONTROL, "control_secret": "short"}), "eaccelerator_control_secret: web servers could", "Give 16"),

@@ -78,7 +78,7 @@ def test_nothing_is_wrong(changes: dict[str, Any]) -> None:
         ),
         (
             anna(name="an:na"),
-            'monitor_users[0]: "an:na" has a colon, at which the file of users ends a name.',
+            'monitor_users[0]: "an:..." has a colon, at which the file of users ends a name.',
             "Use 1 to 64 letters, digits, dots, hyphens, underscores and @.",
         ),
         (

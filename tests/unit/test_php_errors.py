@@ -178,7 +178,7 @@ def test_wrong(wishes: dict[str, Any], problem: str, remedy: str) -> None:
             "Write one, without spaces: /srv/app.",
         ),
         ({"env": ["A"]}, "env is not a mapping.", "Write env: {...}."),
-        ({"env": {"A B": 1}}, 'env has the name "A B".', "Use letters, digits, dots and underscores."),
+        ({"env": {"A B": 1}}, 'env has the name "A ...".', "Use letters, digits, dots and underscores."),
         ({"env": {"A": "${B}"}}, "env A holds what php-fpm.conf cannot.", "Write one line, without ${."),
         ({"env": {"A": "b\n[x]"}}, "env A holds what php-fpm.conf cannot.", "Write one line, without ${."),
         (
