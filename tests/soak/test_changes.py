@@ -246,6 +246,13 @@ def test_change(cluster: Cluster, site: Site, seed: int) -> None:
     site.remove_old_folders()
 
 
+def test_share_that_would_leave_its_files_behind_is_refused(site: Site) -> None:
+    moved = {"ha_web_shares": [{"name": "shared", "path": "/srv/ha-web/exports/other"}]}
+    with pytest.raises(LabError, match=r"exports/other\s+has\s+none") as refusal:
+        site.run(site.variables | moved)
+    assert not any(playbook.recap(str(refusal.value)).values())
+
+
 def test_nothing_is_left_to_do(site: Site) -> None:
     assert not any(playbook.recap(site.run(site.variables)).values())
     assert "No finding." in site.run(site.variables, name="audit")

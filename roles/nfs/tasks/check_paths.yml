@@ -6,20 +6,27 @@
 - name: Look at the host
   ansible.builtin.import_tasks: look.yml
 
-- name: Stop where a share would leave its files behind
+- name: Compare the old and new folders of shares
   ansible.builtin.shell:
     cmd: |
       old={{ (item.root ~ item.path) | quote }} new={{ directories[item.name] | quote }}
-      test -z "$(ls -A "$old")" || test -n "$(ls -A "$new" 2>/dev/null)" || {
-        echo "The share {{ item.name }} has its files in $old, and $new has none. Nothing was changed." \
-          "Copy them there first, or begin with an empty share: -e nfs_copy=false."
-        exit 1
-      }
+      test -z "$(ls -A "$old")" || test -n "$(ls -A "$new" 2>/dev/null)" ||
+        echo "The share {{ item.name }} has its files in $old, and $new has none."
   loop: "{{ __nfs_host.exported | selectattr('name', 'in', directories) }}"
   loop_control:
     label: "{{ item.name }}"
+  register: __nfs_compared
   changed_when: false
   check_mode: false
   when: nfs_copy | bool and item.root ~ item.path != directories[item.name]
   vars:
     directories: "{{ nfs_exports | items2dict('name', 'directory') }}"
+
+- name: Stop where a share would leave its files behind
+  ansible.builtin.fail:
+    msg: >-
+      {{ left | join(' ') }} Nothing was changed. Copy them there first, or begin with an empty share:
+      -e nfs_copy=false.
+  when: left | length > 0
+  vars:
+    left: "{{ __nfs_compared.results | map(attribute='stdout', default='') | select }}"
