@@ -16,7 +16,7 @@ from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.apply import Applier, FailedError
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.audit import said
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.footprint import footprint
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.model import Step, StepError, steps, tree
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.model import Step, StepError, flushed, steps, tree
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.questions import question
 
 # Ansible's own, whatever else has these names.
@@ -90,7 +90,14 @@ class ActionModule(ActionBase):
             if "audit" in given:
                 result["said"] = said(given["audit"], declared, contents, ask())
             else:
-                applier.apply(declared, given.get("reload", True))
+                # Another user than root may be unable to validate a file that was transferred for it.
+                durable = [
+                    flushed(step)
+                    if known is not None and ("role" in given or step.arguments.get("owner") == "root")
+                    else step
+                    for step, known in zip(declared, contents)
+                ]
+                applier.apply(durable, given.get("reload", True))
         except FailedError as failure:
             result = {**failure.result, **result, "failed": True}
         return {**result, "changed": bool(result["changed_names"] or result["unread"])}

@@ -115,6 +115,7 @@ from ansible.module_utils.urls import open_url
 from ansible_collections.lvs.ha_web.plugins.module_utils._eaccelerator_build import places, source
 from ansible_collections.lvs.ha_web.plugins.module_utils._eaccelerator_build.php import Php
 from ansible_collections.lvs.ha_web.plugins.module_utils._problems import report
+from ansible_collections.lvs.ha_web.plugins.module_utils._whole_files import flush, make_folder
 
 
 def _content(given: Mapping[str, Any]) -> bytes:
@@ -150,8 +151,9 @@ def _provide(given: Mapping[str, Any], check: bool, warn: Callable[[str], None])
         archive.unpack(paths.work)
         made = php.build(paths.work, given["flags"], given["autoconf"])
         made.chmod(0o644)
-        paths.module.parent.mkdir(exist_ok=True)
+        make_folder(str(paths.module.parent))
         # Last and at once: a build that is interrupted starts over.
+        flush(str(made))
         made.replace(paths.module)
         shutil.rmtree(paths.work)
     return {

@@ -17,6 +17,7 @@ description:
     place of one to three calls for each, and then runs Ansible's own actions for what differs, in the order of steps.
   - All but kernel parameters is written by these actions, with their check before a file is replaced, their check mode
     and their differences.
+  - What is changed is on the disk before a unit is enabled, started or reloaded, and when the task ends.
   - A file is taken for done when it is a regular file of the same content, mode, owner and group. Labels of
     SELinux and attributes of file systems are not compared.
   - A unit is taken for done when it is active, enabled and masked as wished, and systemd has read its files since they

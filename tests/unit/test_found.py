@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import json
+import os
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -191,3 +192,16 @@ def test_what_was_stopped_runs_again_where_the_rest_fails(home: Path) -> None:
     with pytest.raises(FileNotFoundError):
         restore.Restorer([leaving], [], php, check=False).restore()
     assert php.runs
+
+
+@pytest.mark.parametrize("umask", [0o077, 0o000])
+def test_records_have_their_modes_whatever_the_umask(home: Path, umask: int) -> None:
+    conf = home / "nginx.conf"
+    conf.write_text("mine")
+    before = os.umask(umask)
+    try:
+        record.look(Spec("nginx", replaces=(str(conf),)), "k", {}, run, write=True)
+    finally:
+        os.umask(before)
+    made = [node.RECORDS, f"{node.RECORDS}/nginx", f"{node.RECORDS}/nginx/record.json", f"{node.copies('nginx')}{conf}"]
+    assert [os.stat(path).st_mode & 0o777 for path in made] == [0o755, 0o700, 0o644, 0o600]

@@ -4,11 +4,14 @@
 
 from __future__ import annotations
 
+import shlex
+import subprocess
+from pathlib import Path
 from typing import Any
 
 import pytest
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.footprint import footprint
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.model import Step, StepError, steps
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.model import Step, StepError, flushed, steps
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.questions import wanted
 
 FILE = {"src": "a.j2", "dest": "/etc/a", "owner": "root", "mode": "0644"}
@@ -169,3 +172,35 @@ def test_all_that_steps_change_is_written_down() -> None:
         "units": ["shop.service", "nginx.service", "other.service"],
         "sysctl": {"a.ip_forward": "0", "a.send_redirects": "1"},
     }
+
+
+@pytest.mark.parametrize(
+    ("validate", "said"),
+    [
+        ("cat %s", "new"),
+        ("dd status=none if=%s", "new"),
+        ("""sh -c 'printf %%s "100%% $(cat "$0")"' %s""", "100% new"),
+        (None, ""),
+    ],
+)
+def test_a_flushed_file_is_validated_as_before(tmp_path: Path, validate: str | None, said: str) -> None:
+    file = tmp_path / "a file"
+    file.write_text("new")
+    (step,) = steps({"steps": [{"template": {**FILE, "validate": validate}}]})
+    command = shlex.split(flushed(step).arguments["validate"] % file)
+    assert subprocess.run(command, capture_output=True, text=True, check=True).stdout == said
+    file.unlink()
+    assert "sync: " in subprocess.run(command, capture_output=True, text=True, check=False).stderr
+
+
+@pytest.mark.parametrize("validate", ["true", "cmp %s %s", "echo '%s"])
+def test_a_wrong_validation_is_left_for_ansible_to_refuse(validate: str) -> None:
+    step = Step("template", {**FILE, "validate": validate})
+    assert flushed(step) == step
+
+
+def test_only_a_role_decides_the_mode_of_a_new_folder_that_has_none() -> None:
+    declared = {"steps": [{"file": {"path": "/etc/ansible", "state": "directory", "mode": None}}]}
+    (own,), (of_role,) = steps(declared), steps({**declared, "role": {"name": "a"}})
+    assert (own.if_new, of_role.if_new) == ({}, {"mode": "0755"})
+    assert "mode" not in of_role.arguments

@@ -16,6 +16,7 @@ from collections.abc import Callable, Iterable, Sequence
 
 from ansible.module_utils.basic import AnsibleModule
 
+from .._whole_files import flush, make_folder, replace
 from .model import Entry, Record, Trace, removed, sysctl_path
 
 RECORDS = "/var/lib/ha-web/found"
@@ -92,10 +93,13 @@ def keep(path: str, folder: str) -> Entry:
     if found["type"] == "file":
         copy = folder + path
         # As it may hold what only its reader may know.
-        os.makedirs(folder, mode=0o700, exist_ok=True)
-        os.makedirs(os.path.dirname(copy), mode=0o700, exist_ok=True)
+        make_folder(os.path.dirname(folder), 0o700)
+        make_folder(folder, 0o700)
+        make_folder(os.path.dirname(copy), 0o700)
         shutil.copy2(path, copy)
         os.chmod(copy, 0o600)
+        flush(copy)
+        flush(os.path.dirname(copy))
     return found
 
 
@@ -110,7 +114,7 @@ def put_back(path: str, was: Entry, folder: str) -> None:
     now = entry(path)
     if now and now["type"] == "directory":
         remove(path)
-    os.makedirs(os.path.dirname(path), exist_ok=True)
+    make_folder(os.path.dirname(path))
     beside = os.path.join(os.path.dirname(path), f".ha-web-{os.getpid()}")
     if was["type"] == "link":
         os.symlink(was["target"], beside)
@@ -120,10 +124,12 @@ def put_back(path: str, was: Entry, folder: str) -> None:
         # Nobody's but root's until it has its own mode.
         os.close(os.open(beside, os.O_CREAT | os.O_EXCL | os.O_WRONLY, 0o600))
         shutil.copy2(folder + path, beside)
+        flush(beside)
     os.chown(beside, was["uid"], was["gid"], follow_symlinks=False)
     if was["type"] != "link":
         os.chmod(beside, was["mode"])
     os.replace(beside, path)
+    flush(os.path.dirname(path))
 
 
 def remove(path: str) -> None:
@@ -132,17 +138,6 @@ def remove(path: str) -> None:
         shutil.rmtree(path)
     elif os.path.lexists(path):
         os.unlink(path)
-
-
-def write(path: str, text: str) -> None:
-    """Write a file of a record at once: it is there whole, or not at all."""
-    os.makedirs(os.path.dirname(path), mode=0o700, exist_ok=True)
-    beside = f"{path}.new"
-    with open(beside, "w", encoding="utf-8") as file:
-        file.write(text)
-        file.flush()
-        os.fsync(file.fileno())
-    os.replace(beside, path)
 
 
 def records() -> dict[str, Record]:
@@ -156,8 +151,9 @@ def records() -> dict[str, Record]:
 
 
 def save(record: Record) -> None:
-    """Write a record down."""
-    write(f"{RECORDS}/{record.role}/record.json", record.text())
+    """Write a record down: it is there whole, or not at all."""
+    make_folder(f"{RECORDS}/{record.role}", 0o700)
+    replace(f"{RECORDS}/{record.role}/record.json", record.text())
 
 
 def copies(role: str) -> str:

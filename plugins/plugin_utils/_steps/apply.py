@@ -5,7 +5,9 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 from itertools import takewhile
 from typing import Any
 
@@ -15,6 +17,8 @@ from .questions import parameters, strays
 Result = dict[str, Any]
 
 _VERBS = {"started": "start", "reloaded": "reload-or-restart", "restarted": "restart"}
+# Where units are enabled, and where packages and earlier tasks write what units read.
+_SETTINGS = "/etc"
 
 
 class FailedError(Exception):
@@ -40,6 +44,8 @@ class Applier:
         self._enabled: list[str] = []
         # Whether systemd has to read the files of its units, and whether it just has.
         self._behind = self._fresh = False
+        # Folders with changes that a power loss may still undo.
+        self._unsaved = {_SETTINGS}
 
     def apply(self, steps: Sequence[Step], reload: bool) -> None:
         """Do what is left, in order. Without ``reload``, units that have something to read are only named.
@@ -70,6 +76,9 @@ class Applier:
         self._tell_systemd()
         stopped = [step.name for step in steps if step.arguments.get("state") == "stopped"]
         self._refresh({name: state for name, state in stale.items() if name not in stopped}, reload)
+        if self.result["changed_names"] or self.result["unread"]:
+            self._unsaved |= {_SETTINGS} if any(step.kind == "unit" for step in steps) else set()
+            self._save()
 
     def _step(self, step: Step, answer: Mapping[str, Any]) -> bool:
         if self._check and self._awaits(step, answer):
@@ -80,10 +89,13 @@ class Applier:
             return self._run(Step("sysctl", {"sysctl_file": step.name, "values": unset}))
         if step.kind == "unit":
             self._behind |= bool(answer.get("reload")) and not self._fresh
+            self._save()
             self._tell_systemd()
             if step.name in self._enabled:
                 self._unit(step)
                 return True
+        if "missing" in answer:
+            step = replace(step, arguments={**step.if_new, **step.arguments})
         changed = self._run(step)
         self._behind |= changed and "/systemd/" in step.name
         return changed
@@ -103,6 +115,7 @@ class Applier:
             if state == "reloaded" and not reload:
                 self.result["unread"].append(name)
             else:
+                self._save()
                 self._unit(Step("systemd_service", {"name": name, "state": state}))
                 self.result["changed_names"].append(name)
 
@@ -111,6 +124,7 @@ class Applier:
 
         Where that fails, whose fault it is comes out when each has its turn.
         """
+        self._save()
         if not self._check and not self._systemctl("enable", "--no-reload", "--", *units).get("failed"):
             self._enabled += units
             self._behind = True
@@ -122,6 +136,24 @@ class Applier:
             self._run(step)
         elif not self._check and (done := self._systemctl(verb, "--", step.name)).get("failed"):
             raise FailedError({"msg": f"{step.name}: {done.get('stderr') or done.get('msg')}"})
+
+    def _save(self) -> None:
+        """Wait until what has been changed is on the disk."""
+        if self._unsaved and not self._check:
+            done = self._do(Step("command", {"argv": ["sync", "--file-system", "--", *sorted(self._unsaved)]}))
+            if done.get("failed"):
+                reason = done.get("stderr") or done.get("msg")
+                raise FailedError({"msg": f"The disk has not taken the changes: {reason}. Mend it, and run again."})
+        self._unsaved = set()
+
+    def _note_unsaved(self, step: Step) -> None:
+        if step.kind == "apt":
+            self._unsaved.add(_SETTINGS)
+        elif step.action in ("template", "copy", "file"):
+            path = os.path.normpath(step.name)
+            if step.kind == "absent":
+                self._unsaved = {one for one in self._unsaved if not f"{one}/".startswith(f"{path}/")}
+            self._unsaved.add(os.path.dirname(path) or ".")
 
     def _tell_systemd(self) -> None:
         if self._behind and not self._check:
@@ -141,4 +173,6 @@ class Applier:
         if step.diff and not step.secret:
             diff = done.get("diff") or []
             self.result["diff"] += diff if isinstance(diff, list) else [diff]
+        if done.get("changed"):
+            self._note_unsaved(step)
         return bool(done.get("changed"))

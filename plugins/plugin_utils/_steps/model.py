@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import os
 import re
+import shlex
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
@@ -43,7 +44,10 @@ class StepError(ValueError):
 
 @dataclass(frozen=True)
 class Step:
-    """An action with its arguments, and the other keys that the module documents; ``variables`` are its ``vars``."""
+    """An action with its arguments, and the other keys that the module documents; ``variables`` are its ``vars``.
+
+    ``if_new`` are further arguments for a path that is missing: what a role leaves open, no umask shall decide.
+    """
 
     action: str
     arguments: dict[str, Any]
@@ -56,6 +60,7 @@ class Step:
     status: str = ""
     purge: str = ""
     keep: tuple[str, ...] = ()
+    if_new: dict[str, Any] = field(default_factory=dict)
 
     @property
     def names(self) -> tuple[str, ...]:
@@ -93,6 +98,8 @@ def steps(arguments: Mapping[str, Any]) -> list[Step]:
         raise StepError(f"ensure takes steps, a list, and not {', '.join(unknown) or 'nothing'}.")
     usual = _USUAL if "role" in arguments or "audit" in arguments else {}
     read = [step for number, one in enumerate(declared, 1) for step in _read(number, one, usual)]
+    if usual:
+        read = [replace(one, if_new={"mode": "0755"}) if one.kind == "directory" else one for one in read]
     if not arguments.get("present", True):
         read = [replace(step, present=False) for step in read if step.kind != "directory"]
     left = [one for step in read for one in ([step] if step.present else _undone(step))]
@@ -109,6 +116,20 @@ def tree(step: Step, source: str) -> Iterator[Step]:
             yield Step("file", {**folders, "path": there})
         for name in sorted(files):
             yield replace(step, arguments={**step.arguments, "src": f"{folder}/{name}", "dest": f"{there}/{name}"})
+
+
+def flushed(step: Step) -> Step:
+    """Return a step whose new file is on the disk before it gets its name.
+
+    Ansible does not wait for that, so a power loss may leave the file empty. But it validates a file just before.
+    """
+    try:
+        words = shlex.split((step.arguments.get("validate") or "true %s") % "\0")
+    except (TypeError, ValueError):
+        return step  # for the action to refuse
+    check = " ".join('"$0"'.join(map(shlex.quote, word.split("\0"))) for word in words)
+    script = f'sync -- "$0" && exec {check}'.replace("%", "%%")
+    return replace(step, arguments={**step.arguments, "validate": f"sh -c {shlex.quote(script)} '%s'"})
 
 
 def unit(name: str) -> str:

@@ -32,7 +32,7 @@ def main(textfile: str) -> NoReturn:
     while True:
         samples = [({"path": folder}, int(is_read_only(folder))) for folder in FOLDERS]
         disks = metric("ha_web_read_only", "gauge", "Whether a folder can only be read.", samples)
-        replace(textfile, disks + releases(APPLICATIONS))
+        replace(textfile, disks + releases(APPLICATIONS), durable=False)
         time.sleep(EVERY_S)
 
 

@@ -123,7 +123,8 @@ def watch(configuration: Record) -> NoReturn:
     find = declared_at(configuration["services"])
     with Kernel() as kernel:
         while True:
-            replace_anyway(configuration["textfile_ipvs"], text(kernel.table(), kernel.live(), find, time.time()))
+            figures = text(kernel.table(), kernel.live(), find, time.time())
+            replace_anyway(configuration["textfile_ipvs"], figures, durable=False)
             time.sleep(EVERY_S)
 
 

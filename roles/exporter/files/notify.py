@@ -161,7 +161,8 @@ class Reader:
         }
         standby = number_in(wanted["standby_file"])
         held = dict(self._held())
-        replace_anyway(wanted["textfile"], text(known, now=now, held=held, track=track, standby=standby))
+        figures = text(known, now=now, held=held, track=track, standby=standby)
+        replace_anyway(wanted["textfile"], figures, durable=False)
 
     def _held(self) -> Iterator[tuple[tuple[str, str, str], bool]]:
         there = addresses()

@@ -166,7 +166,7 @@ __monitor_accounts: "{{ monitor_users | lvs.ha_web.monitor_accounts(__monitor_cr
 __monitor_hashes: "{{ __monitor_accounts.hashes }}"
 # nginx tests where it would put its files: in a room of its own, which nothing of this run disturbs.
 __monitor_test: >-
-  unshare --mount sh -c 'mount -t tmpfs none /run && mkdir {{ __monitor_run }} && nginx -t -q -c "$0"'
+  unshare --mount sh -c 'umask 022 && mount -t tmpfs none /run && mkdir {{ __monitor_run }} && nginx -t -q -c "$0"'
 
 # What a browser may do for the page. Whatever is not named is forbidden.
 __monitor_policy:
