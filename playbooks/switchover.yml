@@ -136,5 +136,8 @@
           {% endfor %}
           {{ 'nothing was measured: there is no host in the group outside' if not seen
             else seen.requests ~ ' requests from outside, failed ' ~ seen.failed ~ ', outage ' ~ seen.outage_s ~ ' s' }}
+          {% if ha_web_probe_expired %}
+          the measuring had ended before the run did: requests may have failed unseen
+          {% endif %}
         seen: "{{ ha_web_probe_samples | lvs.ha_web.probe_reading(0.8) if ha_web_probe_samples else {} }}"
       run_once: true

@@ -35,7 +35,8 @@ TOOLS: dict[str, tuple[str, ...]] = {
     "mypy tests": ("mypy", "-p", "lab"),
     "mypy monitor": ("mypy", "-p", "ha_web_monitor"),
     "mypy exporter": (
-        *("mypy", "--explicit-package-bases", "roles/keepalived/files/show.py", "roles/keepalived/files/reset.py"),
+        *("mypy", "--explicit-package-bases"),
+        *(f"roles/keepalived/files/{name}.py" for name in ("reset", "show", "vrrp_guard")),
         *(f"roles/exporter/files/{name}.py" for name in ("disks", "ipvs", "notify", "states", "textfile")),
     ),
     "mypy tools": (

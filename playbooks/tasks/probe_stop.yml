@@ -2,11 +2,13 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # Ends what probe_start.yml has begun. Without a probe it does nothing.
 #
-# Sets ha_web_probe_samples, a text for the filter lvs.ha_web.probe_reading, which is empty where nothing was measured.
+# Sets ha_web_probe_samples, a text for the filter lvs.ha_web.probe_reading, which is empty where nothing was measured,
+# and ha_web_probe_expired: whether the probe had ended by itself, so that the samples do not tell of all that was done.
 ---
 - name: Take nothing for measured yet
   ansible.builtin.set_fact:
     ha_web_probe_samples: ""
+    ha_web_probe_expired: false
   run_once: true
 
 - name: End the measuring
@@ -18,9 +20,11 @@
     - name: Send no further request, and wait for the last answer
       ansible.builtin.shell:
         cmd: |
+          test ! -e {{ ha_web_probe.samples }}.ended || echo expired
           touch {{ ha_web_probe.folder }}/stop
           timeout 60 sh -c 'until test -e {{ ha_web_probe.samples }}.ended; do sleep 0.1; done'
           cat {{ ha_web_probe.samples }}.ended >&2
+      register: __probe_ended
       changed_when: true
 
     - name: Read the samples
@@ -31,6 +35,7 @@
     - name: Keep them
       ansible.builtin.set_fact:
         ha_web_probe_samples: "{{ __probe_samples.content | b64decode }}"
+        ha_web_probe_expired: "{{ __probe_ended.stdout == 'expired' }}"
 
     - name: Remove them from the host
       ansible.builtin.file:

@@ -19,7 +19,7 @@
   ansible.builtin.shell:
     cmd: |
       set -e
-      if systemctl is-active --quiet ha-web-rehearsal-up.timer; then
+      if systemctl is-active --quiet ha-web-rehearsal-down; then
         echo "An earlier rehearsal still has an interface down here, which comes up by itself." >&2
         exit 1
       fi

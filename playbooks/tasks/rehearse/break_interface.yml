@@ -26,11 +26,12 @@
       done
       test ! -e $kept || echo $(cat $kept 2>/dev/null || true) >$kept
       END
-      systemd-run --quiet --collect --unit=ha-web-rehearsal-up --on-active={{ __rehearse_plan.down_s + 1 }} \
-        --timer-property=AccuracySec=10ms sh {{ __rehearse_folder }}/restore
       test ! -e $kept || echo 1 >$kept
-      systemd-run --quiet --collect --unit=ha-web-rehearsal-down --on-active=1 --timer-property=AccuracySec=10ms \
-        sh -c 'date +%s.%N >{{ __rehearse_folder }}/down; ip link set dev {{ device }} down'
+      # One unit, so that up follows down however slow the host is, and however the unit ends.
+      systemd-run --quiet --collect --unit=ha-web-rehearsal-down \
+        --property='ExecStopPost=/bin/sh {{ __rehearse_folder }}/restore' \
+        sh -c 'sleep 1; date +%s.%N >{{ __rehearse_folder }}/down; ip link set dev {{ device }} down
+          sleep {{ __rehearse_plan.down_s }}'
   vars:
     device: "{{ __rehearse_plan.device | quote }}"
   delegate_to: "{{ __rehearse_plan.director }}"

@@ -6,7 +6,7 @@
     cmd: |
       cat {{ __rehearse_folder }}/watch 2>/dev/null
       systemctl stop {{ __rehearse_watch }} 2>/dev/null
-      systemctl is-active --quiet ha-web-rehearsal-up.timer || rm -rf {{ __rehearse_folder }}
+      systemctl is-active --quiet ha-web-rehearsal-down || rm -rf {{ __rehearse_folder }}
   delegate_to: "{{ item }}"
   loop: "{{ __rehearse_plan.directors }}"
   register: __rehearse_watched

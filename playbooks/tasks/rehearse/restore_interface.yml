@@ -10,7 +10,7 @@
   ansible.builtin.shell:
     cmd: |
       set -e
-      systemctl stop ha-web-rehearsal-down.timer ha-web-rehearsal-up.timer 2>/dev/null || true
+      systemctl stop ha-web-rehearsal-down 2>/dev/null || true
       sh {{ __rehearse_folder }}/restore
       cat {{ __rehearse_folder }}/down {{ __rehearse_folder }}/up
   delegate_to: "{{ __rehearse_plan.director }}"

@@ -25,11 +25,18 @@
   failed_when: false
 
 - name: Ask for the last failure, where there is no end of them
-  ansible.builtin.command:
-    argv: [cat, "{{ ha_web_probe.folder }}/failed"]
+  ansible.builtin.shell:
+    cmd: if test -e {{ ha_web_probe.samples }}.ended; then echo ended; else cat {{ ha_web_probe.folder }}/failed; fi
   register: __rehearse_failure
   changed_when: false
   when: __rehearse_quiet.rc != 0
+
+- name: Stop where the measuring has ended
+  ansible.builtin.fail:
+    msg: >-
+      The measuring has ended before the rehearsal: it lasts {{ __rehearse_plan.life_s }} s at most. If this controller
+      is so slow, raise rehearse_return_s.
+  when: __rehearse_failure.stdout | default('') == 'ended'
 
 - name: Stop where requests go on failing
   ansible.builtin.assert:

@@ -7,7 +7,10 @@
   ansible.builtin.shell:
     cmd: |
       set -o pipefail
-      test "$(systemctl is-active keepalived)" = active && {{ __keepalived_says }} | grep ^anew
+      test "$(systemctl is-active keepalived)" = active || exit
+      # After a run that was cut short, its file is ahead of it.
+      {{ __keepalived_has_read }} || ! grep --no-messages ^anew {{ __keepalived_said }} || exit 0
+      {{ __keepalived_says }} | grep ^anew
     executable: /bin/bash
   delegate_to: "{{ item }}"
   loop: "{{ __keepalived_apart }}"

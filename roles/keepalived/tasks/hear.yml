@@ -17,10 +17,16 @@
       vars:
         router: "{{ ha_web_topology.virtual_routers | selectattr('name', 'eq', item) | first }}"
   rescue:
+    - name: Stop keepalived, which would take the master for dead
+      ansible.builtin.systemd_service:
+        name: keepalived
+        state: stopped
+      when: __keepalived_stops_if_deaf is defined
+
     - name: Stop where directors do not hear each other
       ansible.builtin.fail:
         msg: >-
           {{ inventory_hostname }} hears no VRRP from {{ __keepalived_peers | join(', ') }}, and would hold the VIPs
           beside them. Something drops protocol 112 between them: a firewall such as ufw or firewalld on
           {{ inventory_hostname }}, or one of the network. docs/networks.md says what must pass. Let it pass, and run
-          again.
+          again.{{ ' Until then keepalived is stopped there.' if __keepalived_stops_if_deaf is defined else '' }}

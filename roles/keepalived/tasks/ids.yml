@@ -5,7 +5,8 @@
   ansible.builtin.shell:
     cmd: |
       set -o pipefail
-      systemctl status --lines=0 keepalived >/dev/null 2>&1 || { rm --force {{ __keepalived_said }}; exit 0; }
+      systemctl status --lines=0 keepalived >/dev/null 2>&1 && test -e /etc/keepalived/keepalived.conf ||
+        { rm --force {{ __keepalived_said }}; exit 0; }
       # Not of one that somebody else has set up: it would look as if the role had been here.
       if test -e /etc/systemd/system/keepalived.service.d/ha-web.conf && {{ __keepalived_has_read }}; then
         (umask 077; {{ __keepalived_says }} >{{ __keepalived_said }})

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# Directors that do not accept each other's adverts all take the VIPs. So one alone speaks while all read theirs.
+# Directors that do not accept each other's adverts all take the VIPs. So the backups are muted until the master has
+# been reloaded too. Any time may pass between two tasks, and each may be the last: see files/vrrp_guard.py.
 
 - name: Look who holds VIPs
   ansible.builtin.command:
@@ -9,36 +10,42 @@
   register: __keepalived_addresses
   changed_when: false
 
-- name: Find who goes on speaking
+- name: Choose the director that stays master
   ansible.builtin.set_fact:
     __keepalived_holds: "{{ __keepalived_held }}"
     __keepalived_rank: "{{ [__keepalived_held | length,
       (ha_web_topology.virtual_routers | first).priorities[inventory_hostname]] }}"
 
-# The silence of a run that was cut short is nobody's order.
-- name: Read what operators have ordered
+# 2 is a director that takes part, and was left muted.
+- name: Look whether an operator has put the director on standby
   ansible.builtin.command:
-    argv: [awk, "{ print $1 == 2 ? 0 : $1 }", "{{ ha_web_topology.standby_file }}"]
+    argv: [awk, "{ print $1 != 0 && $1 != 2 }", "{{ ha_web_topology.standby_file }}"]
   register: __keepalived_ordered
   changed_when: false
 
-- name: Give that one the VIPs that only others hold
+- name: Move all VIPs to the master
   ansible.builtin.include_tasks: standby.yml
   vars:
     keepalived_standby: true
   when: __keepalived_held is not subset(hostvars[__keepalived_speaker].__keepalived_holds)
 
-# Below any priority: keepalived takes it for a fault, and says nothing. Whatever becomes of this run, it ends.
-- name: Silence the others
-  ansible.builtin.shell: |
-    echo 2 >{{ ha_web_topology.standby_file }}
-    systemctl stop ha-web-speak.timer 2>/dev/null
-    systemd-run --quiet --collect --unit=ha-web-speak --on-active=60 -- \
-      sh -c 'echo {{ __keepalived_ordered.stdout }} >{{ ha_web_topology.standby_file }}'
+# As a unit, which a lost connection does not end halfway.
+- name: Mute and reload the backups
+  ansible.builtin.command:
+    argv: [systemd-run, --quiet, --collect, --pipe, --, /usr/bin/python3, -I, "{{ __keepalived_guard }}", begin]
+    stdin: "{{ told | to_json }}"
+  vars:
+    told:
+      host: "{{ inventory_hostname }}"
+      routers: "{{ ha_web_topology.virtual_routers }}"
+      standby_file: "{{ ha_web_topology.standby_file }}"
+      standby: "{{ __keepalived_ordered.stdout | int }}"
+  no_log: "{{ __keepalived_has_password }}"
   changed_when: true
+  any_errors_fatal: true
   when: inventory_hostname != __keepalived_speaker
 
-- name: Have that one read what it is to say
+- name: Reload the master
   ansible.builtin.systemd_service:
     name: keepalived
     state: reloaded
@@ -47,8 +54,8 @@
   when: inventory_hostname == __keepalived_speaker and __keepalived_anew
 
 # Some changes begin a virtual router anew, which takes as long as a failover. One that cannot have them is no reason to
-# keep the others silent.
-- name: Wait until it holds the VIPs
+# keep the backups muted.
+- name: Wait until the master holds the VIPs
   ansible.builtin.shell:
     executable: /bin/bash
     cmd: |
@@ -64,31 +71,31 @@
   changed_when: false
   when: inventory_hostname == __keepalived_speaker
 
-- name: See that the others hear it
+- name: Check that the backups hear the master
   ansible.builtin.include_tasks: hear.yml
+  vars:
+    __keepalived_stops_if_deaf: true
   when: inventory_hostname != __keepalived_speaker and hostvars[__keepalived_speaker].__keepalived_took.stdout == 'held'
 
-- name: Have the others read it
+- name: Start the backups that do not run yet
   ansible.builtin.systemd_service:
     name: keepalived
-    state: reloaded
+    state: started
     daemon_reload: true
   when: inventory_hostname != __keepalived_speaker and __keepalived_anew
 
-- name: Restart the others where another keepalived has been installed since, or somebody wishes it
+- name: Restart the backups where another keepalived has been installed since, or somebody wishes it
   ansible.builtin.include_tasks: restart.yml
   when: inventory_hostname != __keepalived_speaker and __keepalived_anew and __keepalived_wants_restart
 
-- name: Let the others speak again
-  ansible.builtin.shell: |
-    echo {{ __keepalived_ordered.stdout }} >{{ ha_web_topology.standby_file }}
-    systemctl stop ha-web-speak.timer
-  changed_when: true
-  when: inventory_hostname != __keepalived_speaker
+- name: Unmute the directors
+  ansible.builtin.command:
+    argv: [systemd-run, --quiet, --collect, --pipe, --, /usr/bin/python3, -I, "{{ __keepalived_guard }}", end]
+    removes: "{{ __keepalived_guard_order }}"
 
 - name: Forget what operators have said of servers that have left
   ansible.builtin.import_tasks: forget.yml
 
-- name: Restart that one, too
+- name: Restart the master too
   ansible.builtin.include_tasks: restart.yml
   when: inventory_hostname == __keepalived_speaker and __keepalived_anew and __keepalived_wants_restart

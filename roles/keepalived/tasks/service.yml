@@ -8,6 +8,7 @@
       set -o pipefail
       {{ __keepalived_says }} | diff --new-file {{ __keepalived_said }} - |
         awk '/^<|^> anew/ { print $2 }' | sort --unique
+      test ! -e {{ __keepalived_guard_order }} || echo guarded
       program=$(readlink /proc/$(systemctl show --property=MainPID --value keepalived)/exe) || exit 0
       echo running
       test "${program%(deleted)}" = "$program" || echo replaced

@@ -22,6 +22,8 @@ __keepalived_steps:
       restarts: ha-web-reset
     - template: {src: reset.service.j2, dest: /etc/systemd/system/ha-web-reset.service}
       restarts: ha-web-reset
+    - copy: {src: vrrp_guard.py, dest: "{{ __keepalived_guard }}", mode: "0755"}
+    - template: {src: vrrp-guard.service.j2, dest: /etc/systemd/system/ha-web-vrrp-guard.service}
     # What the Graphic Monitor reads of keepalived.
     - group: {name: "{{ __keepalived_readers }}"}
       when: &monitored "{{ ha_web_topology.monitor.enabled }}"
@@ -45,18 +47,20 @@ __keepalived_steps:
         # As the first process of a namespace: keepalived 2.2.7 takes any other parent than its own for dead and ends
         # itself once it has looked at a script that another user runs.
         validate: unshare --pid --fork keepalived --config-test --use-file %s
-      secret: "{{ ha_web_topology.virtual_routers | map(attribute='authentication') is any }}"
+      secret: "{{ __keepalived_has_password }}"
       read_by: keepalived
   run:
     # Who has something new to say starts in one step with the others.
     - systemd_service: {name: keepalived, state: "{{ none if __keepalived_anew else 'started' }}", enabled: true}
     - systemd_service: {name: ha-web-reset, state: started, enabled: true}
+    - systemd_service: {name: ha-web-vrrp-guard, enabled: true}
 __keepalived_role:
   name: keepalived
   owns:
     - "{{ __keepalived_track_folder }}"
     - "{{ __keepalived_said }}"
     - "{{ __keepalived_crashed }}"
+    - "{{ __keepalived_guard_order }}"
     - "{{ __keepalived_shown }}"
     - "{{ __keepalived_fifos.vrrp }}"
     - "{{ __keepalived_fifos.lvs }}"
@@ -66,6 +70,7 @@ __keepalived_role:
 
 __keepalived_self: "{{ ha_web_topology | lvs.ha_web.director(inventory_hostname, keepalived_preempt | bool) }}"
 __keepalived_peers: "{{ __keepalived_self.peers }}"
+__keepalived_has_password: "{{ ha_web_topology.virtual_routers | map(attribute='authentication') is any }}"
 __keepalived_places: "{{ ha_web_topology | lvs.ha_web.vrrp_places(inventory_hostname, keepalived_interface) }}"
 __keepalived_held: "{{ __keepalived_addresses.stdout | lvs.ha_web.vips_held(ha_web_topology) }}"
 
@@ -76,6 +81,9 @@ __keepalived_fifos: {vrrp: /run/ha-web/vrrp.fifo, lvs: /run/ha-web/lvs.fifo}
 __keepalived_tmpfiles: /etc/tmpfiles.d/ha-web-keepalived.conf
 __keepalived_stop: /usr/local/lib/ha-web/stop-keepalived
 __keepalived_reset: /usr/local/lib/ha-web/reset-connections
+__keepalived_guard: /usr/local/lib/ha-web/vrrp-guard
+# There while the guard is at work.
+__keepalived_guard_order: /var/lib/ha-web/vrrp-guard.json
 __keepalived_show: /usr/local/lib/ha-web/show-keepalived
 __keepalived_shown: /var/lib/ha-web/keepalived.conf.shown
 # Below every other director, and yet a backup. Where none takes VIPs from one of lower priority, a standby is a fault.
@@ -92,13 +100,13 @@ __keepalived_checkers:
   file: FILE_CHECK
   bfd: BFD_CHECK
 
-# The services that have a server with any weight, one a line, and a word where it has given its VIPs up.
+# The services that have a server with any weight, one a line, and a word where it is on standby or muted.
 __keepalived_look:
   - sh
   - -c
   - >-
     systemctl is-active --quiet keepalived &&
-    { ! grep --quiet --no-messages --line-regexp 1 {{ ha_web_topology.standby_file }} || echo standby; } &&
+    { ! grep --quiet --no-messages --line-regexp '[123]' {{ ha_web_topology.standby_file }} || echo standby; } &&
     ipvsadm --save --numeric | awk '$1 == "-a" && !/ -w 0( |$)/ { print $2, $3 }' | sort --unique
 __keepalived_readiness: "{{ __keepalived_seen.results | lvs.ha_web.readiness(inventory_hostname, __keepalived_peers) }}"
 
