@@ -24,10 +24,10 @@
     scenario: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}"
     previous: "{{ project }}/build/previous"
     collection: "{{ previous }}/ansible_collections/lvs/ha_web"
-    # The oldest that is upgraded from; in `make soak` the newest.
+    # The newest; in `make soak` the oldest that is upgraded from.
     releases: "{{ query('ansible.builtin.fileglob', project ~ '/tests/releases/*.tar.gz')
       | community.general.version_sort }}"
-    release: "{{ releases[lookup('ansible.builtin.env', 'HA_WEB_SOAK') | ternary(-1, 0)] }}"
+    release: "{{ releases[lookup('ansible.builtin.env', 'HA_WEB_SOAK') | ternary(0, -1)] }}"
     bin: "{{ ansible_playbook_python | dirname }}"
   tasks:
     - name: Install it
