@@ -20,6 +20,7 @@ security_fixes:
 bugfixes:
   - "site playbook - adding a port or HTTPS to a serving cluster no longer ends the run with a server out of the pool.
     Servers also leave the pool for their reload when a service or a director is new, or a service is renamed."
+  - "keepalived role - a drained server stays out of a service that is added or renamed."
   - "site playbook - a share that is no longer declared stays mounted until all web servers have been reloaded."
   - "application role - deletes only its own releases, and refuses a folder that another tool has made."
   - "application role - shipped files never overwrite those in a shared folder. A share that is not mounted or cannot

@@ -100,6 +100,7 @@ def orders(virtual_services: Sequence[Parameters], configuration: str) -> dict[s
     """Return by track file what operators have ordered here: the numbers other than 0.
 
     A server that has no file yet has the number of the name that its address has in ``configuration``, keepalived's.
+    In a service that is new or renamed it is out of the pool if it is out of all others.
 
     Raises:
         TrackFileError: a file holds no number.
@@ -110,8 +111,15 @@ def orders(virtual_services: Sequence[Parameters], configuration: str) -> dict[s
         for server in service["real_servers"]:
             path = server["track_file"]
             names = path, former.get((os.path.dirname(path), server["address"]), path)
-            found[path] = next((read(one) for one in names if os.path.exists(one)), 0)
+            own = [read(one) for one in names if os.path.exists(one)]
+            found[path] = own[0] if own else _everywhere(former, server["address"])
     return {path: number for path, number in found.items() if number}
+
+
+def _everywhere(files: Mapping[tuple[str, str], str], address: str) -> int:
+    """Return the number that keeps an address out of all its services, or 0."""
+    numbers = {read(path) for (_folder, its), path in files.items() if its == address and os.path.exists(path)}
+    return max(numbers) if numbers and numbers <= {DRAINED, UPDATING} else 0
 
 
 def refuse_read_only(path: str) -> None:

@@ -100,3 +100,7 @@ def test_orders_follow_a_server_to_its_new_name(tmp_path: Path) -> None:
     assert _track_files.orders(declared, configuration) == {**kept, f"{tmp_path}/renamed": _track_files.DRAINED}
     (tmp_path / "renamed").write_text("0\n")
     assert _track_files.orders(declared, configuration) == kept
+    services = [
+        {"real_servers": [{"track_file": f"{tmp_path}/www/{name}", "address": at} for name, at in servers.items()]}
+    ]
+    assert _track_files.orders(services, configuration) == {f"{tmp_path}/www/renamed": _track_files.DRAINED}

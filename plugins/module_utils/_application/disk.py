@@ -51,11 +51,3 @@ def exchange(one: Path, other: Path) -> None:
         # A file system that cannot.
         remove(other)
         one.rename(other)
-
-
-def sync(path: str) -> None:
-    handle = os.open(path, os.O_RDONLY)
-    try:
-        os.fsync(handle)
-    finally:
-        os.close(handle)

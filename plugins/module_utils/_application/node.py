@@ -27,9 +27,9 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from .._whole_files import replace
+from .._whole_files import flush, replace
 from . import gate, php
-from .disk import remove, run, sync
+from .disk import remove, run
 from .folders import Folders
 from .model import MARK, Application, ReleaseError
 from .overlay import Overlay
@@ -119,7 +119,6 @@ class Node:
         replace(record, json.dumps({key: plan[key] for key in ("serial", "before")}))
         self._next.unlink(missing_ok=True)
         self._next.symlink_to(f"releases/{plan['release']}")
-        sync(record)
         if plan["command"] and self._application.hold:
             gate.close(self._application.gate)
 
@@ -166,7 +165,7 @@ class Node:
         gate.reopen(self._application.gate)
         if self._serving() != plan["release"]:
             raise ReleaseError(f"{self._application.current} could not be replaced. Look at its disk.")
-        sync(self._application.home)
+        flush(self._application.home)
         # Requests may still be at work in the one that it has left.
         self._tidy([plan["release"], *plan["before"], plan["former"]])
         return os.lstat(self._application.current).st_ctime

@@ -93,12 +93,12 @@ class _Git:
         paths, submodules, tally = [], {}, Tally(self._work)
         with self._started(folder, "ls-tree", "-r", "-t", "-l", "-z", commit, stdout=subprocess.PIPE) as process:
             for line in _records(process.stdout):
-                about, _tab, path = line.partition(b"\t")
+                about, _tab, listed = line.partition(b"\t")
                 _mode, kind, name, size = about.split()
                 tally.add(int(size) if size.isdigit() else 0)
-                paths.append(path if kind == b"blob" else path + b"/")
+                paths.append(listed if kind == b"blob" else listed + b"/")
                 if kind == b"commit":
-                    submodules[folder / os.fsdecode(path)] = name.decode()
+                    submodules[folder / os.fsdecode(listed)] = name.decode()
         self.run(folder, "checkout", "--quiet", "--force", commit)
         # Before the first goes, which may be .gitattributes.
         said = self.run(folder, "check-attr", "--stdin", "-z", "export-ignore", given=b"\0".join(paths)).split(b"\0")
