@@ -28,4 +28,7 @@ bugfixes:
   - "application role - ``once`` keeps other runs out until it ends, also when its own run is killed."
   - "application role - another user for an application's PHP gets ``files`` and ``local`` folders with each server's
     reload. The old one lost them at once on all servers."
-  - "application role - the archive for a new server is streamed. With ``become`` it took eight times its size in memory."
+  - "application role - the archive for a new server is streamed. With ``become`` it took eight times its size in
+    memory."
+  - "site playbook - a PHP pool of another user no longer ends the run where applications keep sessions on the storage
+    host. Their share gets mode 0751."

@@ -7,6 +7,7 @@
     virtual_services: "{{ ha_web_topology.virtual_services }}"
   delegate_to: "{{ item }}"
   loop: "{{ ha_web_topology.groups.directors }}"
+  register: ha_web_ports_served
   # The end of the run tells of a service without a server.
   failed_when: false
   ignore_unreachable: true

@@ -7,6 +7,7 @@
     state: absent
   delegate_to: "{{ item }}"
   loop: "{{ ha_web_claimed_on | default([]) | reverse if inventory_hostname == claimant else [] }}"
+  register: ha_web_unclaimed
   failed_when: false
   ignore_unreachable: true
   # Without it one host that cannot be reached ends the play for all.

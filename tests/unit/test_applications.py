@@ -16,6 +16,7 @@ from ansible_collections.lvs.ha_web.plugins.filter.application import (
 )
 from ansible_collections.lvs.ha_web.plugins.module_utils._application import declaration, derived
 from ansible_collections.lvs.ha_web.plugins.module_utils._fields import Problems
+from ansible_collections.lvs.ha_web.plugins.module_utils._topology.build import build
 from lab.settings import REPO
 from unit.topology_inventories import report_of, short
 
@@ -88,6 +89,17 @@ def test_shares_and_sessions() -> None:
     assert with_applications(["/srv/ha-web/shared"], "session_store", [SHOP]) == "shared"
     assert with_applications(["/srv/ha-web/shared"], "session_store", [BLOG]) == "files"
     assert with_applications([], "session_store", [SHOP]) == "files"
+
+
+@pytest.mark.parametrize(
+    ("more", "mode"),
+    [({}, "0751"), ({"php_sessions": {"store": "files"}}, "0750"), ({"php_pools": [{"name": "www"}]}, "0750")],
+)
+def test_pool_of_another_user_can_enter_the_share_of_sessions(more: dict[str, Any], mode: str) -> None:
+    variables = {"ha_web_applications": [SHOP], "php_pools": [{"name": "www", "user": "ed"}], **more}
+    assert [
+        one.mode for one in build(short(storage={"store1": "192.0.2.31"}, **variables)).nodes["store1"].exports
+    ] == [mode]
 
 
 def test_the_same_problem_is_told_once() -> None:

@@ -23,8 +23,11 @@ _SESSIONS_SHARE = {"name": "shared"}
 _LARAVEL_UPLOADS = "storage/app/public"
 
 
-def shares(problems: Problems, declared: Any, value: Any, has_storage: bool) -> Any:
-    """Check ha_web_applications, and return ha_web_shares with what they need."""
+def shares(problems: Problems, declared: Any, value: Any, has_storage: bool, pools: Sequence[Any] = ()) -> Any:
+    """Check ha_web_applications, and return ha_web_shares with what they need.
+
+    ``pools`` are those of PHP that keep their sessions where the applications say.
+    """
     applications = read(problems, declared)
     wanted = []
     for one in applications:
@@ -40,7 +43,10 @@ def shares(problems: Problems, declared: Any, value: Any, has_storage: bool) -> 
     # Where nobody declares shares it is there anyway, and stays.
     sessions = any(one.sessions or value is None for one in applications)
     if has_storage and sessions and not _named(value, _SESSIONS_SHARE["name"]):
-        wanted.insert(0, _SESSIONS_SHARE)
+        others = any(isinstance(pool, dict) and pool.get("user") not in (None, WEB_USER) for pool in pools)
+        # Other users must get through to their own folders of sessions.
+        mode = {"mode": "0751"} if others and any(one.sessions for one in applications) else {}
+        wanted.insert(0, {**_SESSIONS_SHARE, **mode})
     return [*(value or []), *wanted] if wanted and isinstance(value or [], list) else value
 
 

@@ -95,7 +95,8 @@ class Folders:
                 )
         if new:
             self._record.parent.mkdir(parents=True, exist_ok=True)
-            replace(str(self._record), json.dumps([asdict(move) for move in pending + new]))
+            kept = [move for move in pending if all(move.target != other.target for other in new)]
+            replace(str(self._record), json.dumps([asdict(move) for move in kept + new]))
         return bool(new)
 
     def copy(self) -> int:

@@ -203,6 +203,7 @@ class Node:
         """Note that no visitor gets it any more; return whether that is news."""
         news = bool(self._serving()) and not self._retired.exists()
         if news:
+            self.folders.end_moves()
             self._retired.touch()
         return news
 

@@ -125,7 +125,9 @@ class _Reader:
         declared.storage_root = read_root(found, self._shared("ha_web_storage_root", members))
         shares = self._shared("ha_web_shares", members)
         wanted = self._shared("ha_web_applications", members)
-        shares = applications.shares(found, wanted, shares, bool(declared.storage))
+        shares = applications.shares(
+            found, wanted, shares, bool(declared.storage), self._pools(declared) if wanted else ()
+        )
         item = "ha_web_eaccelerator_port"
         declared.eaccelerator_port = found.integer(item, "", self._shared(item, declared.web), (0, PORTS[1]), 0)
         declared.shares = read_shares(found, shares, declared.storage_root, declared.storage, self._hosts)
@@ -134,6 +136,15 @@ class _Reader:
         self._watched(declared, members)
         self._of_roles(declared)
         return declared
+
+    def _pools(self, declared: Declaration) -> list[Any]:
+        """PHP's pools on the web servers that leave the place of sessions to the applications."""
+        pools: list[Any] = []
+        for host in declared.web:
+            with suppress(UnreadableError):
+                own = None if self._inventory.has(host, "php_sessions") else self._inventory.read(host, "php_pools")
+                pools += own if isinstance(own, list) else []
+        return pools
 
     def _of_roles(self, declared: Declaration) -> None:
         """What is wrong with these variables is told by their roles."""
