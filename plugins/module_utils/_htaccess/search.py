@@ -60,7 +60,7 @@ def search(folders: Sequence[Folder], writable: Sequence[str], user: str, second
             _detach(writing, user)
             found = _Search(writable).run(folders, seconds)
             with open(writing, "w", encoding="ascii") as pipe:
-                print(json.dumps(found), file=pipe)
+                pipe.write(f"{json.dumps(found)}\n")
         finally:
             os._exit(0)
     os.close(writing)

@@ -29,10 +29,10 @@ ANY_CERTIFICATE.check_hostname, ANY_CERTIFICATE.verify_mode = False, ssl.CERT_NO
 class SendsAgain(urllib.request.HTTPRedirectHandler):
     """A browser would send its form to where the page came from."""
 
-    def redirect_request(self, request, _body, _status, _words, _headers, url):
+    def redirect_request(self, req, fp, code, msg, headers, newurl):  # noqa: PLR0917
         VISIT.tls = True
-        path = url.split("/", 3)[3]
-        return urllib.request.Request(f"https://{sys.argv[1]}/{path}", request.data, request.headers)
+        path = newurl.split("/", 3)[3]
+        return urllib.request.Request(f"https://{sys.argv[1]}/{path}", req.data, req.headers)
 
 
 BROWSER = urllib.request.build_opener(SendsAgain, urllib.request.HTTPSHandler(context=ANY_CERTIFICATE))
