@@ -33,7 +33,6 @@ SHOP = {
 }
 # It stores what it is given in each place that PHP has, and tells what it finds there.
 PAGE = """<?php
-session_id('kept');
 session_start();
 if (isset($_GET['store'])) {
     $_SESSION['word'] = $_GET['store'];
@@ -74,8 +73,8 @@ class Site:
         (self._source / "public/index.php").write_text(PAGE.replace("VERSION", version))
 
     def ask_shop(self, path="/index.php"):
-        """What the web servers answer, each by itself."""
-        ask = f"curl --silent --header 'Host: shop.example.test' 'http://127.0.0.1{path}'"
+        """What the web servers answer, each to a visitor of its own."""
+        ask = f"curl --silent -b /run/cookies -c /run/cookies -H 'Host: shop.example.test' 'http://127.0.0.1{path}'"
         return {self.cluster.run(node, ask) for node in self.cluster.web}
 
     def stored(self):
