@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Repeats, long runs, and what differs only in numbers: parts of an hour at most, for which `make test` has no time."""
+"""Repeats, long runs, and what differs only in numbers: parts of about an hour, for which `make test` has no time."""
 
 from __future__ import annotations
 
