@@ -129,7 +129,7 @@ molecule-all: venv ## all scenarios: those that take no times beside the others,
 again: venv ## one test that has failed, its cluster deployed first where it is not up, and left up: make again TEST=...
 	@$(LAB) again "$$TEST" $$SCENARIO
 
-soak: venv ## repeats, long runs and variants, in parts of an hour at most: make soak PART=faults
+soak: venv ## repeats, long runs and variants, in parts of about an hour: make soak PART=faults
 	@$(LAB) soak "$(PART)"
 
 test: venv ## everything
