@@ -320,7 +320,7 @@ def test_home_of_another_tool_is_refused(servers: Servers, theirs: str) -> None:
 
 
 def test_only_our_releases_are_removed(servers: Servers) -> None:
-    theirs = {"17/photo": "1", "backup.tar.gz": "2", "old-0123abcd/photo": "3"}
+    theirs = {"17/photo": "1", "backup-20261225.tar.gz": "2", "old-0123abcd/photo": "3"}
     write(servers.home() / "releases", theirs)
     for page in "2345":
         servers.deploy("new", page)

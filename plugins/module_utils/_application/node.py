@@ -38,8 +38,8 @@ Plan = Mapping[str, Any]
 _LATE_S = 30
 _OTHER_RUN = "somebody else deploys it at the same time. Agree who does, and try again in a minute."
 _BUSY = "the command once of an earlier run is still running. Try again when it has ended."
-# What this class makes in the folder releases.
-_OURS = re.compile(r"(?P<release>[\w.-]+-[0-9a-f]{8})(\.json|\.overlay\.json|\.tar\.gz)?")
+# The form of our names in the folder releases. A date fits it too: only the mark proves that a release is ours.
+_OURS = re.compile(r"[\w.-]+-[0-9a-f]{8}(\.json|\.overlay\.json|\.tar\.gz)?")
 
 
 class Node:
@@ -175,7 +175,7 @@ class Node:
         if self._is_mine(plan):
             gate.reopen(self._application.gate)
             self._next.unlink(missing_ok=True)
-            self._tidy([self._serving(), *self._record(self._serving())["before"]])
+            self._tidy([self._serving(), *self._record(self._serving())["before"]], failed=plan["release"])
 
     def settle(self) -> list[str]:
         """When the daemons have their new configuration: take back what only the old one needed; return the paths."""
@@ -293,21 +293,19 @@ class Node:
                     "database is upgraded, name others in warm."
                 )
 
-    def _tidy(self, kept: list[str]) -> None:
+    def _tidy(self, kept: list[str], failed: str = "") -> None:
         """Remove our other releases, and nothing else. Without room on the disk, too: it may be why one has failed."""
         idle = [name for name in self._releases() if name != self._serving()]
         with suppress(OSError):
             php.forget(self._application, list(map(self._application.folder, idle)))
         remove(self._part)
-        for name in idle:
-            if name not in kept:
+        for name in {*idle, *filter(None, [failed])} - set(kept):
+            for ending in (".tar.gz", ".json", ".overlay.json"):
+                Path(self._application.folder(name) + ending).unlink(missing_ok=True)
+            if name in idle:
                 # First, so that nobody takes half of it for a release.
                 os.rename(self._application.folder(name), self._part)
                 remove(self._part)
-        for file in self._part.parent.iterdir():
-            ours = _OURS.fullmatch(file.name)
-            if ours and ours["release"] not in (*kept, file.name):
-                file.unlink()
 
 
 def undeclared(homes: str, declared: Collection[str]) -> Iterator[tuple[str, Node]]:
