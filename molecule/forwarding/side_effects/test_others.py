@@ -4,8 +4,11 @@
 
 from __future__ import annotations
 
+from concurrent.futures import ThreadPoolExecutor
+
 import pytest
 from lab.cluster import Cluster
+from lab.drift import KEEP
 from lab.measure.load import Load
 from lab.report import wait_for
 from test_forwarding import test_client_is_served_and_known_to_the_server
@@ -40,6 +43,15 @@ NO_NETWORKD = """
 systemctl stop systemd-networkd.socket systemd-networkd
 rm -rf /run/udev /etc/systemd/network/eth*.network /run/systemd/network /run/systemd/networkd.conf.d
 """
+# The reload of one and the stop of the other last until the test goes on.
+SLOW_UNITS = """
+cd /run/systemd/system
+mkdir -p $tunnel.service.d $vip.service.d
+printf '[Service]\\nExecReload=\\nExecReload=/bin/sleep 60\\n' >$tunnel.service.d/slow.conf
+printf '[Service]\\nExecStopPost=/bin/sh -c "until test -e /run/may-stop; do sleep 0.1; done"\\n' \\
+    >$vip.service.d/slow.conf
+systemctl daemon-reload
+"""
 
 
 def comes_back(cluster: Cluster, node: str) -> None:
@@ -61,6 +73,27 @@ def test_cable_is_pulled_and_put_back(cluster: Cluster) -> None:
     node = cluster.web[0]
     cluster.run(node, "sysctl -qw net.ipv6.conf.eth0.keep_addr_on_down=1; ip link set eth0 down; ip link set eth0 up")
     comes_back(cluster, node)
+    cluster.wait_until_healthy(60)
+
+
+def test_release_meets_a_repair(cluster: Cluster) -> None:
+    """The keeper is repairing a tunnel, with a VIP still to look at, when a run stops both."""
+    node, tunnel, vip = cluster.web[-1], "ha-web-tunnel@tunl0_10.91.16.102_0", "ha-web-vip@10.91.16.107"
+    told = f"journalctl --unit={KEEP} --output=cat --since=@{cluster.run(node, 'date +%s').strip()}"
+    try:
+        cluster.run(node, f"tunnel={tunnel} vip={vip}; {SLOW_UNITS} ip rule delete from 10.91.16.102")
+        wait_for("the repair", lambda: "reloading" in cluster.run(node, f"systemctl is-active {tunnel}; true"), 30)
+        with ThreadPoolExecutor() as pool:
+            stop = pool.submit(cluster.run, node, f"systemctl stop {vip}")
+            wait_for("the VIP to go", lambda: "10.91.16.107" not in cluster.run(node, "ip address show dev lo"), 30)
+            cluster.run(node, f"systemctl stop {tunnel}")
+            wait_for("the keeper", lambda: cluster.run(node, told).count(vip) >= 2, 30)
+            cluster.run(node, "touch /run/may-stop")
+            stop.result()
+        assert "10.91.16.102" not in cluster.run(node, "ip address show dev tunl0")
+    finally:
+        cluster.run(node, "touch /run/may-stop; rm -r /run/systemd/system/ha-web-*.d; systemctl daemon-reload")
+        cluster.run(node, f"systemctl restart {tunnel} {vip}; rm /run/may-stop")
     cluster.wait_until_healthy(60)
 
 
