@@ -9,6 +9,7 @@ ansible:
   cfg:
     defaults:
       inject_facts_as_vars: false
+      callback_plugins: ${MOLECULE_PROJECT_DIRECTORY}/tests/lab/callback
       callback_result_format: yaml
       interpreter_python: auto_silent
       nocows: true

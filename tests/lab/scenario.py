@@ -18,10 +18,8 @@ from testinfra.host import Host
 from .cluster import Cluster
 from .line import Lines
 from .reproduce import command
-from .settings import BUILD, NAME
+from .settings import BUILD, FAILED
 
-# What failed in a scenario, for the end of its output: Molecule and Ansible print much after it.
-FAILED = BUILD / f"failed-tests.{NAME}"
 _MARK = "=== "
 
 

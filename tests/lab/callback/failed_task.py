@@ -1,0 +1,36 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Keeps the task that has ended a scenario for the end of its output, unless a test has left its failure there."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from typing import Any
+
+from ansible.plugins.callback import CallbackBase
+from lab.settings import BUILD, FAILED
+
+
+class CallbackModule(CallbackBase):  # type: ignore[misc]
+    """What the module says."""
+
+    CALLBACK_VERSION = 2.0
+    CALLBACK_TYPE = "aggregate"
+    CALLBACK_NAME = "failed_task"
+    _last = ""
+
+    def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:
+        """Remember it: a block may still rescue it."""
+        if not ignore_errors:
+            failed = next((one for one in result.result.get("results", ()) if one.get("failed")), result.result)
+            said = "\n".join(str(failed[key])[-500:] for key in ("msg", "stdout", "stderr") if failed.get(key))
+            self._last = f"FAILED task '{result.task.get_name()}' on {result.host}:\n{said}\n"
+
+    v2_runner_on_unreachable = v2_runner_on_failed
+
+    def v2_playbook_on_stats(self, stats: Any) -> None:
+        """Write it down where the playbook has failed."""
+        if stats.failures or stats.dark:
+            BUILD.mkdir(exist_ok=True)
+            with suppress(FileExistsError), FAILED.open("x", encoding="utf-8") as file:
+                file.write(self._last)
