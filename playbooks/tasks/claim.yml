@@ -16,8 +16,7 @@
       loop_control:
         break_when: ha_web_claim.holder | default({}) | length > 0
       register: ha_web_claim
-      # A director that is off or broken keeps nobody from deploying.
-      failed_when: false
+      # A director that is off keeps nobody from deploying.
       ignore_unreachable: true
       # Without it one host that cannot be reached ends the play for all.
       ignore_errors: true
@@ -27,6 +26,11 @@
         msg: "{{ answers[-1].msg }}"
       any_errors_fatal: true
       when: inventory_hostname == claimant and answers | selectattr('holder') | length > 0
+
+    - name: Warn where no director holds the claim
+      ansible.builtin.debug:
+        msg: "WARNING: no director holds this run's claim. Make sure that nobody else changes the cluster now."
+      when: inventory_hostname == claimant and answers | length == 0 and ha_web_claimed_on | default(none) != []
 
     - name: Remember the directors that have answered
       ansible.builtin.set_fact:

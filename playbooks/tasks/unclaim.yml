@@ -8,7 +8,7 @@
   delegate_to: "{{ item }}"
   loop: "{{ ha_web_claimed_on | default([]) | reverse if inventory_hostname == claimant else [] }}"
   register: ha_web_unclaimed
-  failed_when: false
+  # A claim that stays on a director ends by itself.
   ignore_unreachable: true
   # Without it one host that cannot be reached ends the play for all.
   ignore_errors: true

@@ -26,6 +26,10 @@ class ActionModule(ActionBase):
             given["ended"] = result["holder"]["id"]
             result = self._execute_module("lvs.ha_web.claim", given, task_vars=task_vars)
         self._remove_tmp_path(self._connection._shell.tmpdir)
+        if result.get("failed"):
+            # A broken director keeps nobody from deploying.
+            host, why = self._task.delegate_to, result.get("msg", "")
+            return {"changed": False, "warnings": [f"This run's claim on {host} was not updated: {why}"]}
         if holder := result.get("holder"):
             result["msg"] = (
                 f"{holder['who']} is changing this cluster (process {holder['pid']}), so this run stops here. Run it "

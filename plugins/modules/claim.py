@@ -15,6 +15,7 @@ author:
 description:
   - Internal to the playbooks; it may change in any release.
   - A claim ends when it is given up or not renewed for ten minutes.
+  - Where the director cannot record it, the task warns, and returns no RV(holder).
   - For runs of the same controller it also ends with its process.
 options:
   state:
@@ -46,7 +47,7 @@ EXAMPLES = r"""
 - name: Claim the cluster
   lvs.ha_web.claim:
   register: claimed
-  failed_when: claimed.holder | length > 0
+  failed_when: claimed.holder | default({}) | length > 0
 """
 
 RETURN = r"""
