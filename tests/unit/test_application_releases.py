@@ -250,6 +250,41 @@ def test_what_is_no_longer_declared_is_taken_back_from_all_releases(servers: Ser
     assert not servers.deploy("same")["working"]
 
 
+@pytest.mark.parametrize(
+    ("by_hand", "keys"),
+    [
+        ({".env": "theirs"}, {"files": {".env": "ours"}}),
+        ({"config": "edited!"}, {"files": {"config": "ours"}}),
+        ({"up/a/photo": "theirs"}, {"local": ["up"]}),
+        ({"up/logo": "edited!"}, {"local": ["up"]}),
+        ({"var": "theirs"}, {"local": ["var"]}),
+    ],
+)
+def test_new_path_replaces_nothing_made_by_hand(servers: Servers, by_hand: dict, keys: dict) -> None:
+    write(servers.source, {"config": "shipped", "up/logo": "shipped"})
+    (servers.source / "up/link").symlink_to("logo")
+    servers.deploy("new", "2")
+    write(release := (servers.home("b") / "current").resolve(), by_hand)
+    servers.keys.update(keys)
+    ((path, content),) = by_hand.items()
+    with pytest.raises(ReleaseError, match=f"on b, .* has not brought: {release / path}. Move"):
+        servers.plan("same")
+    servers.deploy("new", "3")
+    with pytest.raises(ReleaseError, match="has not brought"):
+        servers.deploy("former")
+    assert (release / path).read_text() == content
+    (release / path).unlink()
+    servers.deploy("former")
+    assert servers.read() == "22"
+
+
+def test_file_made_by_hand_is_taken_over_where_it_is_as_declared(servers: Servers) -> None:
+    write(servers.home() / "current", {".env": "same"})
+    servers.keys["files"] = {".env": "same"}
+    servers.deploy("same")
+    assert (servers.home() / "current/.env").stat().st_mode & 0o777 == 0o640
+
+
 def test_release_without_a_record_is_taken_over(servers: Servers) -> None:
     """As 0.4.0 has left it."""
     servers.keys.update(files={"key": "1"}, local=["var"], mounts={"up": servers.share("shop-up")})

@@ -9,6 +9,9 @@ import errno
 import os
 import shutil
 import subprocess
+import tarfile
+from collections.abc import Iterable
+from contextlib import suppress
 from pathlib import Path
 from tempfile import TemporaryFile
 from typing import Any
@@ -16,6 +19,7 @@ from typing import Any
 from .model import ReleaseError
 
 _AT_FDCWD, _RENAME_EXCHANGE = -100, 2
+_CHUNK = 1 << 20
 
 
 def run(command: list[str], **how: Any) -> str:
@@ -51,3 +55,27 @@ def exchange(one: Path, other: Path) -> None:
         # A file system that cannot.
         remove(other)
         one.rename(other)
+
+
+def not_shipped(archive: str, folder: Path, paths: Iterable[str]) -> list[str]:
+    """Return those paths of a release's folder that its archive lacks, or has with other content."""
+    left = set(paths)
+    if left:
+        with suppress(FileNotFoundError), tarfile.open(archive, "r|gz") as members:
+            for member in members:
+                path = os.path.normpath(member.name)
+                if path in left and _is_same(members, member, folder / path):
+                    left.remove(path)
+    return sorted(left)
+
+
+def _is_same(members: tarfile.TarFile, member: tarfile.TarInfo, file: Path) -> bool:
+    if member.issym() or file.is_symlink():
+        return file.is_symlink() and os.readlink(file) == member.linkname
+    if not (member.isfile() and file.is_file() and (shipped := members.extractfile(member))):
+        return False
+    with file.open("rb") as there:
+        while (chunk := there.read(_CHUNK)) == shipped.read(_CHUNK):
+            if not chunk:
+                return True
+    return False

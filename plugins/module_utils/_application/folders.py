@@ -14,11 +14,11 @@ from dataclasses import asdict
 from pathlib import Path
 
 from .._shares.mounts import is_mounted
+from .._users import User, acting_as
 from .._whole_files import replace
 from . import writable
 from .disk import run
 from .model import Application, Move, ReleaseError
-from .writable import User
 
 
 class Folders:
@@ -66,7 +66,7 @@ class Folders:
             if not self._is_attached(folder):
                 raise ReleaseError(f"the share {folder} is not mounted. Mend its storage, or run lvs.ha_web.site.")
             try:
-                with writable.acting_as(self.user()):
+                with acting_as(self.user()):
                     os.scandir(folder).close()
             except OSError as error:
                 words = f"{self._application.user} cannot read {folder}: {error.strerror}"
@@ -77,7 +77,7 @@ class Folders:
         folder = self._application.links[path]
         self.require([folder])
         moved = any(move.new == folder for move in self._pending())
-        with writable.acting_as(self.user()):
+        with acting_as(self.user()):
             if moved or writable.is_unused(folder):
                 writable.copy(str(shipped), folder, update=False)
 
@@ -110,7 +110,7 @@ class Folders:
                 )
             self.create()
             self.require([move.new])
-            with writable.acting_as(self.user()):
+            with acting_as(self.user()):
                 if os.path.isdir(move.source):
                     copied += writable.copy(move.source, move.target, update=True)
             run(["sync", "--file-system", self._application.home])

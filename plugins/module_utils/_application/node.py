@@ -103,6 +103,8 @@ class Node:
         self._part.parent.mkdir(parents=True, exist_ok=True)
         gate.reopen(application.gate)
         replace(str(self._claim), plan["run"])
+        if release in self._releases():
+            Overlay(application, release).refuse_foreign()
         if archive:
             self._unpack(release, archive)
         # A server that catches up finds shared folders filled, and must not need its storage for that.
@@ -266,6 +268,7 @@ class Node:
                 f"public is {public}, and the release {release} has no such folder. First deploy a release that has "
                 "both document roots, while public is as before; a link will do."
             )
+        overlay.refuse_foreign()
         return overlay.differences()
 
     def _furnish(self, release: str, seeds: bool) -> None:

@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any
 
 from .._whole_files import replace
-from .disk import exchange, remove, run
+from .disk import exchange, not_shipped, remove, run
 from .model import Application, ReleaseError, is_below
 
 # Fills the folder that a link will lead to from the shipped one that the link replaces: Seed(shipped, declared path).
@@ -52,6 +52,23 @@ class Overlay:
         """Return the paths that are not as declared."""
         wanted = self._wanted()
         return sorted({*self._outdated(wanted), *self._obsolete(wanted), *self._of_other_group(wanted)})
+
+    def refuse_foreign(self) -> None:
+        """Stop where a newly declared path would replace files that are neither shipped nor ours."""
+        found = {
+            str(file.relative_to(self._folder)): declared
+            for real, declared in self._wanted().items()
+            if real not in self._record["paths"] and self._is_real(real)
+            for file in _files_at(self._folder / real)
+            if not self._has_declared_content(file, declared)
+        }
+        archive = self._application.archive(self._release)
+        if foreign := not_shipped(archive, self._folder, found.keys() - self._record["paths"]):
+            more = f" and {len(foreign) - 1} more" if foreign[1:] else ""
+            raise ReleaseError(
+                f"{found[foreign[0]]} is newly declared, and would replace what its source has not brought: "
+                f"{self._folder / foreign[0]}{more}. Move that out of the release, and run this again."
+            )
 
     def write(self, seed: Seed) -> list[str]:
         """Write what is new or has changed, and return the paths. What is obsolete stays, unless it is in the way."""
@@ -120,6 +137,10 @@ class Overlay:
         if declared in self._application.links:
             return place.is_symlink() and os.readlink(place) == self._application.links[declared]
         return _is_private_file(place) and place.read_bytes() == self._application.files[declared].encode()
+
+    def _has_declared_content(self, file: Path, declared: str) -> bool:
+        content = self._application.files.get(declared)
+        return content is not None and stat.S_ISREG(file.lstat().st_mode) and file.read_bytes() == content.encode()
 
     def _of_other_group(self, wanted: dict[str, str]) -> list[str]:
         files = [real for real, declared in wanted.items() if declared in self._application.files]
@@ -196,6 +217,15 @@ def _links_below(folder: str) -> Iterator[str]:
                 yield one.path
             elif one.is_dir():
                 yield from _links_below(one.path)
+
+
+def _files_at(place: Path) -> Iterator[Path]:
+    """Yield all but folders at and below a path. No link is followed."""
+    if not place.is_symlink() and place.is_dir():
+        for inner in place.iterdir():
+            yield from _files_at(inner)
+    elif os.path.lexists(place):
+        yield place
 
 
 def _overlap(one: str, other: str) -> bool:

@@ -8,39 +8,15 @@ import os
 import shutil
 import stat
 import uuid
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path, PurePosixPath
-from typing import NamedTuple
 
 from .._shares.mirror import OF_THE_SERVER
+from .._users import User, acting_as, owner_of
 from .model import ReleaseError
 
 _FOLDER = os.O_RDONLY | os.O_DIRECTORY | os.O_NOFOLLOW
-
-
-class User(NamedTuple):
-    uid: int
-    gid: int
-    groups: Sequence[int] = ()
-
-
-@contextmanager
-def acting_as(user: User) -> Iterator[None]:
-    """Give up root's rights for a while. On shared storage root is nobody anyway."""
-    if user.uid == os.geteuid():
-        yield
-        return
-    before = User(os.geteuid(), os.getegid(), os.getgroups())
-    try:
-        os.setgroups(user.groups)
-        os.setegid(user.gid)
-        os.seteuid(user.uid)
-        yield
-    finally:
-        os.seteuid(before.uid)
-        os.setegid(before.gid)
-        os.setgroups(before.groups)
 
 
 @contextmanager
@@ -67,8 +43,7 @@ def _opened(top: str, path: str, create: bool) -> Iterator[int]:
 def owner(top: str, path: str) -> User | None:
     """Return whose a folder below ``top`` is; None where it is not there."""
     with suppress(FileNotFoundError), _opened(top, path, create=False) as handle:
-        found = os.fstat(handle)
-        return User(found.st_uid, found.st_gid)
+        return owner_of(os.fstat(handle))
     return None
 
 
@@ -109,8 +84,7 @@ def has_files(folder: str, root: str = "") -> bool:
         OSError: it cannot be told.
     """
     try:
-        found = os.lstat(root or folder)
-        with acting_as(User(found.st_uid, found.st_gid)):
+        with acting_as(owner_of(os.lstat(root or folder))):
             return any(not one.is_dir(follow_symlinks=False) for one in _below(folder))
     except FileNotFoundError:
         return False

@@ -22,6 +22,7 @@ from contextlib import contextmanager, suppress
 from functools import partial
 from typing import NamedTuple, TypeVar
 
+from .._users import acting_as, owner_of
 from .mounts import ShareError
 
 _T = TypeVar("_T")
@@ -38,20 +39,6 @@ _KINDS = (stat.S_IFDIR, stat.S_IFREG, stat.S_IFLNK)
 # A file that was written within so many seconds may change again without a new time.
 _YOUNG_S = 3
 _GONE = (errno.ENOENT, errno.ESTALE)
-
-
-@contextmanager
-def _being(owner: os.stat_result, *groups: int) -> Iterator[None]:
-    user, group, others = os.geteuid(), os.getegid(), os.getgroups()
-    try:
-        os.setgroups(groups)
-        os.setegid(owner.st_gid)
-        os.seteuid(owner.st_uid)
-        yield
-    finally:
-        os.seteuid(user)
-        os.setegid(group)
-        os.setgroups(others)
 
 
 class Folder:
@@ -71,7 +58,7 @@ class Folder:
         """Do something as an owner, else as the folder's, else as root."""
         for who in filter(None, (owner, self.found)):
             try:
-                with _being(who, self.found.st_gid):
+                with acting_as(owner_of(who, self.found.st_gid)):
                     return work()
             except PermissionError:
                 continue
@@ -111,7 +98,7 @@ class Folder:
 
 
 def top(path: str) -> Folder:
-    with _being(os.stat(path)):
+    with acting_as(owner_of(os.stat(path))):
         return Folder(os.open(path, os.O_DIRECTORY))
 
 
@@ -325,7 +312,7 @@ def _write(old: Folder, new: Folder, name: str, found: os.stat_result, draft: st
     anew = os.O_WRONLY | os.O_CREAT | os.O_EXCL
     with open(old.open(name, os.O_RDONLY, found), "rb") as source, open(new.open(draft, anew, found), "wb") as copy:
         _give(new, draft, found)
-        with _being(found):
+        with acting_as(owner_of(found)):
             shutil.copyfileobj(source, copy, 1 << 20)
             copy.flush()
             os.fsync(copy.fileno())

@@ -1,0 +1,38 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Work on files as another user than root."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from typing import NamedTuple
+
+
+class User(NamedTuple):
+    uid: int
+    gid: int
+    groups: Sequence[int] = ()
+
+
+def owner_of(found: os.stat_result, *groups: int) -> User:
+    return User(found.st_uid, found.st_gid, groups)
+
+
+@contextmanager
+def acting_as(user: User) -> Iterator[None]:
+    """Give up root's rights for a while. On shared storage root is nobody anyway."""
+    if user.uid == os.geteuid() != 0:
+        yield
+        return
+    before = User(os.geteuid(), os.getegid(), os.getgroups())
+    try:
+        os.setgroups(user.groups)
+        os.setegid(user.gid)
+        os.seteuid(user.uid)
+        yield
+    finally:
+        os.seteuid(before.uid)
+        os.setegid(before.gid)
+        os.setgroups(before.groups)
