@@ -12,6 +12,10 @@ breaking_changes:
     ``-e application_copy=true``. ``deploy`` refuses such a change, and one of ``public``, until ``site`` has run."
   - "nfs role - another ``path`` or ``ha_web_storage_root`` for a share that has files is refused while the new folder
     is empty. Copy the files, or add ``-e nfs_copy=false``."
+  - "application role - a new path in ``files``, ``shared`` or ``local`` is refused where it would replace files that
+    were added to the release or edited by hand. They were deleted."
+  - "php role - another user for a pool that has sessions on a disk or share is refused; rename the pool too. The new
+    user could not read the sessions, so their visitors got errors."
 security_fixes:
   - "application role - a file that is taken out of ``files``, and a folder out of ``local`` or ``shared``, leaves all
     releases. Files that you took out before this version stay in the live release until the next ``deploy``."
@@ -31,4 +35,6 @@ bugfixes:
   - "application role - the archive for a new server is streamed. With ``become`` it took eight times its size in
     memory."
   - "site playbook - a PHP pool of another user no longer ends the run where applications keep sessions on the storage
-    host. Their share gets mode 0751."
+    host. Their share gets mode 0751. A share that you declare without it is refused before anything is changed."
+  - "realserver role - removing a VIP, a tunnel or a NAT route no longer fails now and then with ``Job canceled``, or
+    leaves it in the kernel."

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import re
+import stat
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import cache
 from pathlib import Path
@@ -204,6 +205,28 @@ def _nginx(problems: Problems, value: _Value, topology: Mapping[str, Any], host:
                 )
 
 
+def _php(problems: Problems, value: _Value, topology: Mapping[str, Any], host: str) -> None:
+    if value("__php_store") != "shared":
+        return
+    mounts = {one["name"]: one["path"] for one in topology["nodes"][host]["mounts"]}
+    exports = [one for node in topology["nodes"].values() for one in node["exports"] if one["name"] in mounts]
+    for pool in value("__php_identities") or ():
+        for share in exports:
+            if pool["session_path"].startswith(f"{mounts[share['name']]}/") and not _may_enter(pool, share):
+                problems.add(
+                    "php_sessions",
+                    f"{pool['user']} may not enter the share {share['name']}, which has its sessions.",
+                    f'Declare it in ha_web_shares: {{name: {share["name"]}, mode: "0751"}}.',
+                )
+
+
+def _may_enter(pool: Mapping[str, Any], share: Mapping[str, Any]) -> bool:
+    """Where the storage host squashes all users, it alone knows."""
+    own, group = share["owner"] in (pool["user"], str(pool["uid"])), share["group"] in (pool["group"], str(pool["gid"]))
+    needed = stat.S_IXUSR if own else stat.S_IXGRP if group else stat.S_IXOTH
+    return "all_squash" in share["options"] or bool(int(share["mode"], 8) & needed)
+
+
 def _keepalived(problems: Problems, value: _Value, topology: Mapping[str, Any], host: str) -> None:
     name = "keepalived_preempt_delay"
     problems.seconds(name, "", value(name), PREEMPT_DELAYS, 0)
@@ -217,4 +240,4 @@ def _handover(problems: Problems, value: _Value, topology: Mapping[str, Any], ho
 
 
 # What a role finds in another way than by its __ROLE_errors, or only its daemon.
-_MORE = {"nginx": _nginx, "keepalived": _keepalived, "handover": _handover}
+_MORE = {"nginx": _nginx, "php": _php, "keepalived": _keepalived, "handover": _handover}

@@ -213,3 +213,59 @@ def test_server_that_returns_gets_the_release(desk: Desk, version: str, strategy
         assert "NOT DONE" not in run.result()
     assert ask(desk, "web2") == f"{version * 3} 1"
     wait_for("its weight", lambda: desk.weights("web2") == {0 if drained else 1}, 30)
+
+
+def shop_with(desk: Desk, **keys: object) -> str:
+    """Return the argument that changes keys of the shop for one run."""
+    first, shop = json.loads((desk.inventory / "group_vars/all.json").read_text())["ha_web_applications"]
+    return f"--extra-vars={json.dumps({'ha_web_applications': [first, shop | keys]})}"
+
+
+def refused_without_a_change(desk: Desk, *arguments: str) -> str:
+    said = desk.refused("site", *arguments)
+    assert not re.search("changed=[1-9]", said), said
+    return said
+
+
+def test_deploy_warns_of_an_open_folder_and_of_a_claim_that_is_missing(desk: Desk) -> None:
+    desk.run("restore", "--extra-vars=node=web2")
+    (FOLDER / "shop/public/private").mkdir()
+    for name, text in {".htaccess": "Require all denied\n", "key.txt": "open"}.items():
+        (FOLDER / "shop/public/private" / name).write_text(text)
+    commit("6")
+    for node in desk.cluster.directors:
+        desk.cluster.run(node, "rm -f /run/ha-web-claim; mkdir /run/ha-web-claim")
+    try:
+        said = desk.run("deploy", ONLY_SHOP)
+    finally:
+        for node in desk.cluster.directors:
+            desk.cluster.run(node, "rmdir /run/ha-web-claim")
+    assert ask(desk, "web2", "/private/key.txt") == "open"
+    assert re.search(r"\[WARNING\]: [^\[]*/private", said), said
+    assert "claim on lvs2 was not updated" in said and "no director holds this run's claim" in said
+
+
+def test_file_made_by_hand_is_not_overwritten(desk: Desk) -> None:
+    desk.cluster.run("web2", "echo theirs >/srv/applications/shop/current/.env.local")
+    said = refused_without_a_change(desk, shop_with(desk, files={".env.local": "ours"}))
+    assert "on web2, .env.local is newly declared" in said
+
+
+def test_pool_with_sessions_gets_no_other_user(desk: Desk) -> None:
+    pools = [{"name": "www"}, {"name": "shop", "user": "shop", "uid": 2001, "gid": 2001}]
+    said = refused_without_a_change(desk, f"--extra-vars={json.dumps({'php_pools': pools})}")
+    assert "sessions/shop belong to the pool's former user" in said
+
+
+def test_local_folder_becomes_shared_with_its_files_and_local_without(desk: Desk) -> None:
+    cluster, var = desk.cluster, "/srv/applications/shop/current/var"
+    shared = shop_with(desk, shared=["public/up", "var"], local=[])
+    for node in cluster.web:
+        cluster.run(node, f"runuser -u www-data -- touch {var}/of-{node}")
+    assert "application_copy=true" in refused_without_a_change(desk, shared)
+    assert re.search(r"\[WARNING\]: [^\[]*/private", desk.run("site", shared, "--extra-vars=application_copy=true"))
+    cluster.run("web1", f"runuser -u www-data -- touch {var}/of-both")
+    assert {"of-web1", "of-web2", "of-both"} <= set(cluster.run("web2", f"runuser -u www-data -- ls {var}/").split())
+    desk.run("site", "--extra-vars=application_copy=false")
+    assert [name for name in cluster.run("web2", f"ls {var}/").split() if name.startswith("of-")] == ["of-web2"]
+    assert "of-both" in cluster.run("store1", "ls /srv/ha-web/exports/shop-var")

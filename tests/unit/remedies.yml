@@ -137,6 +137,9 @@ sessions:
   - {php_sessions: shared, error: [Write a mapping]}
   - {php_sessions: {store: shared, path: /srv/ha-web/shared/sessions}, warning: [group storage]}
   - ini: "[storage]; post1"
+  - php_pools: [{name: www}, {name: blog, user: blog, uid: 2001, gid: 2001}]
+    error: ['{name: shared, mode: "0751"}']
+  - ha_web_shares: [{name: shared, mode: "0751"}]
 a VIP for each director:
   - {ini: "[directors]; lvs2 ha_web_vip=192.0.2.101", error: [further VIPs belong in ha_web_virtual_services]}
   - {ini: "", services: [{name: web}, {name: other, address: 192.0.2.101}]}

@@ -15,22 +15,6 @@
     fail_msg: "{{ __php_errors }}"
     quiet: true
 
-- name: Look who can write to the folders above the sessions
-  ansible.builtin.command:
-    argv: "{{ ['namei', '--long'] + __php_identities | map(attribute='session_path') }}"
-  register: __php_session_way
-  changed_when: false
-  # They may not exist yet.
-  failed_when: __php_session_way.rc not in [0, 1]
-  check_mode: false
-  when: __php_own_session_path
-
-- name: Stop where PHP could replace one by a link
-  ansible.builtin.assert:
-    that: __php_replaceable | length == 0
-    fail_msg: >-
-      php_sessions: PHP can change the way to path {{ php_sessions.path }}, in which root creates folders
-      ({{ __php_replaceable | map('split') | map('join', ' ') | join('; ') }}). Nothing was changed. Choose a path
-      below folders that only root can write to, or remove path.
-    quiet: true
-  when: __php_own_session_path
+- name: Check the session folders, unless site has
+  ansible.builtin.include_tasks: check_sessions.yml
+  when: __php_sessions_checked is not defined

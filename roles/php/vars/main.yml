@@ -80,15 +80,6 @@ __php_identities: "{{ __php_pools | lvs.ha_web.php_identities }}"
 __php_mounts: "{{ ha_web_topology.nodes[inventory_hostname].mounts | default([]) | map(attribute='path') }}"
 __php_usual_store: "{{ __php_mounts | lvs.ha_web.with_applications('session_store', ha_web_applications) }}"
 __php_store: "{{ php_sessions.store | default('files') }}"
-__php_own_session_path: "{{ __php_store == 'files' and php_sessions.path is defined }}"
-# The lines of namei with which PHP could lead root elsewhere: its own links, and folders above the last that it owns or
-# may write to. In a sticky folder, such as /tmp, it cannot replace what is root's.
-__php_replaceable: "{{ __php_session_way.stdout | regex_findall(__php_link_line ~ '|' ~ __php_folder_line) | unique }}"
-__php_link_line: '(?m)^l\S+ +(?:{{ __php_users }}) .*'
-__php_folder_line: >-
-  ^d(?:\S+ +(?:{{ __php_users }}) |.{4}w.{3}[^tT] +\S+ +(?:{{ __php_groups }}) |.{7}w[^tT] ).*(?=\n(?!f: ))
-__php_users: "{{ __php_identities | map(attribute='user') | map('regex_escape') | join('|') }}"
-__php_groups: "{{ __php_identities | map(attribute='group') | map('regex_escape') | join('|') }}"
 __php_secret: "{{ php_sessions.password is defined or php_pools | selectattr('env', 'defined') | length > 0 }}"
 
 # Under those of the user. OPcache is one for all pools: with several users it must look who may read a script.
