@@ -105,6 +105,9 @@
       run_once: true
       when: not __rehearse_confirmed and not ansible_check_mode
 
+    - name: Keep other runs out
+      ansible.builtin.import_tasks: tasks/claim.yml
+
     - name: Have the host outside do the rest
       ansible.builtin.add_host:
         name: "{{ ha_web_rehearsal.probe }}"
@@ -194,3 +197,10 @@
           The outage was {{ __rehearse_seen.report.outage_s }} s, and the bound is {{ __rehearse_plan.bound_s }} s, with
           a tolerance of {{ __rehearse_plan.tolerance }} s. All is restored. {{ __rehearse_file }}.html shows it.
         quiet: true
+
+- name: Give up the claim
+  hosts: directors
+  gather_facts: false
+  tasks:
+    - name: Let other runs in
+      ansible.builtin.import_tasks: tasks/unclaim.yml

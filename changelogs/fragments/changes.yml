@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 minor_changes:
-  - "site, deploy, rolling_update and uninstall playbooks - a run that meets another stops before it changes anything.
-    The claim of a dead run ends by itself."
+  - "site, deploy, rolling_update, rehearse_failover and uninstall playbooks - a run that meets another stops before it
+    changes anything. The claim of a dead run ends by itself."
   - "application role - ``application_copy`` copies the files of a ``shared`` or ``local`` folder that gets another
     place, or uses the new folder as it is."
 breaking_changes:

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import json
 
+import pytest
 from lab import playbook
 from lab.measure.load import Load
 
@@ -20,10 +21,12 @@ def claim(cluster, seconds):
     cluster.run(cluster.directors[0], f"echo '{json.dumps(run)}' >{CLAIM}")
 
 
-def test_run_that_meets_another_changes_nothing(cluster):
+@pytest.mark.parametrize("name", ["rolling_update", "rehearse_failover"])
+def test_run_that_meets_another_changes_nothing(cluster, name, tmp_path):
+    rehearsal = json.dumps({"rehearse_confirm": True, "rehearse_out": str(tmp_path)})
     claim(cluster, 600)
     try:
-        said = playbook.refused(cluster.engine, cluster.inventory, "lvs.ha_web.rolling_update")
+        said = playbook.refused(cluster.engine, cluster.inventory, f"lvs.ha_web.{name}", "--extra-vars", rehearsal)
     finally:
         claim(cluster, 0)
     assert "colleague@elsewhere is changing this cluster" in " ".join(said.split())
