@@ -1,0 +1,64 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""A serving site changes its forwarding method, its servers' port, and a port from HTTP to HTTPS."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+from lab import playbook
+from lab.bench.site import anew
+from lab.cluster import Cluster
+from lab.measure.load import Load
+from lab.on_call import SHARED, certificate
+
+NAT = {"ha_web_nat_gateway": "10.90.3.254"}
+
+
+@pytest.fixture(scope="module")
+def cluster() -> Iterator[Cluster]:
+    made = Cluster(Path(__file__).with_name("changes") / "inventory")
+    anew(made, print)
+    playbook.output(made.engine, made.inventory, "lvs.ha_web.site")
+    yield made
+    playbook.output(made.engine, made.inventory, SHARED / "destroy.yml")
+
+
+def change(cluster: Cluster, *services: dict[str, Any], **variables: Any) -> None:
+    """No request for port 80 fails meanwhile."""
+    given = json.dumps({"ha_web_virtual_services": services, **variables})
+    with Load(cluster, rate=10, timeout=10) as load:
+        playbook.output(cluster.engine, cluster.inventory, "lvs.ha_web.site", "--extra-vars", given)
+        for server in cluster.web:
+            load.wait_for_answer_of(server, load.samples()[-1].at, 30)
+    failed = [one for one in load.samples() if one.failed]
+    print(f"{given}: {len(load.samples())} requests, {len(failed)} failed")
+    assert not failed, (failed[:3], failed[-1])
+
+
+@pytest.mark.parametrize(
+    ("forwarding", "port", "variables", "flag"),
+    [("nat", 8000, NAT, "-m"), ("nat", 8001, NAT, "-m"), ("tun", 80, {}, "-i"), ("dr", 80, {}, "-g")],
+)
+def test_forwarding_and_port_change(cluster: Cluster, forwarding: str, port: int, variables: dict, flag: str) -> None:
+    change(cluster, {"name": "web", "forwarding": forwarding, "real_servers": f"web:{port}"}, **variables)
+    for node in cluster.directors:
+        assert cluster.run(node, "ipvsadm --save --numeric").count(f":{port} {flag} -w 1") == len(cluster.web)
+    for node in cluster.web:
+        listening = cluster.run(node, "ss --listening --tcp --numeric")
+        assert [one for one in (80, 8000, 8001) if f":{one} " in listening] == [port]
+
+
+def test_port_turns_from_http_to_https(cluster: Cluster, tmp_path: Path) -> None:
+    for name, text in zip(("certificate", "key"), certificate(30)):
+        (tmp_path / name).write_text(text)
+    tls = {"certificate": f"{tmp_path}/certificate", "key": f"{tmp_path}/key", "ports": [8443]}
+    other = {"name": "other", "ports": [8443]}
+    change(cluster, {"name": "web"}, other)
+    sites = [{"name": "default", "tls": tls, "redirect": False}]
+    change(cluster, {"name": "web"}, {**other, "check": "https"}, nginx_sites=sites)
+    assert cluster.run(cluster.client, f"curl --silent --insecure --fail https://{cluster.vip}:8443/static.txt")
