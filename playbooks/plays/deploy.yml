@@ -115,7 +115,7 @@
         apply: {tags: [php]}
       vars:
         # Skips the role packages, which may install something.
-        packages_installed: []
+        packages_installed: {}
       tags: [php]
       when: inventory_hostname in ha_web_topology.groups.web
 
