@@ -27,5 +27,7 @@ EXAMPLES: |
 
 RETURN:
   _value:
-    description: C(awaited) are ports that no director sends to yet; to C(former) ones a service that stays still leads.
+    description:
+      - C(awaited), new ports that no director sends to yet.
+      - C(former), each C(port) that a web service still leads to, with its C(successor).
     type: dict

@@ -8,32 +8,48 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._nginx.sites import tls_ports
+from ansible_collections.lvs.ha_web.plugins.module_utils._fields import Problems
+from ansible_collections.lvs.ha_web.plugins.module_utils._nginx.sites import read_sites
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._pool import ports_of
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._pool import sent_ports, web_ports
 
 Entries = Sequence[Mapping[str, Any]]
 
 
-def ports_in_transition(table: Entries, virtual_services: Entries, node: Mapping[str, Any]) -> dict[str, list[int]]:
-    sent, kept = ports_of(plain(table), plain(virtual_services), plain(node["addresses"]))
-    heard = {one["port"] for one in node["listeners"]}
-    return {"awaited": sorted(heard - sent) if sent else [], "former": sorted(kept - heard)}
+def ports_in_transition(table: Entries, virtual_services: Entries, node: Mapping[str, Any]) -> dict[str, list[Any]]:
+    table, heard = plain(table), {one["port"] for one in node["listeners"]}
+    former = {old: new for old, new in web_ports(table, plain(virtual_services), node["addresses"]) if old not in heard}
+    sent = sent_ports(table)
+    return {
+        "awaited": sorted(heard - sent - set(former.values())) if sent else [],
+        "former": [{"port": old, "successor": new} for old, new in sorted(former.items())],
+    }
 
 
-def without_redirects_to(sites: Any, ports: Sequence[int]) -> Any:
-    if not ports or not isinstance(sites, list):
+def sites_in_transition(sites: Any, transition: Mapping[str, Any]) -> Any:
+    if not any(transition.values()) or not isinstance(sites, list):
         return sites
-    return [
-        {**site, "redirect": False} if _redirects(site) and tls_ports([site]) & set(ports) else site
-        for site in plain(sites)
-    ]
+    return [_in_transition(site, transition["awaited"], transition["former"]) for site in plain(sites)]
 
 
-def _redirects(site: Any) -> bool:
-    return isinstance(site, dict) and site.get("redirect") in (None, True, "https")
+def _in_transition(given: Any, awaited: Sequence[int], former: Entries) -> Any:
+    def with_former(ports: Sequence[int]) -> list[int]:
+        return list(dict.fromkeys([*ports, *(one["port"] for one in former if one["successor"] in ports)]))
+
+    problems = Problems()
+    sites = read_sites(problems, [given], None, None)
+    if problems.found:
+        return given
+    site, changed = sites[0], dict(given)
+    if site.ports:
+        changed["ports"] = with_former(site.ports)
+    if site.tls:
+        changed["tls"] = {**given["tls"], "ports": with_former(site.tls.ports)}
+        if given.get("redirect") in (None, True, "https") and set(site.tls.ports) & set(awaited):
+            changed["redirect"] = False
+    return changed
 
 
 class FilterModule:
     def filters(self) -> dict[str, Callable[..., Any]]:
-        return {one.__name__: one for one in (ports_in_transition, without_redirects_to)}
+        return {one.__name__: one for one in (ports_in_transition, sites_in_transition)}

@@ -23,7 +23,8 @@ _WEB_CHECKS = {"http": "HTTP_GET", "https": "SSL_GET"}
 def deployed(virtual_services: Sequence[Parameters], name: str, configuration: str) -> Iterator[Chosen]:
     """Yield a server in the declared services that keepalived's ``configuration`` sends to it, with its track files.
 
-    Left out are ports that change between HTTP and HTTPS: the old check cannot pass on a server that has changed.
+    Left out is where the old check may not pass on a server that has changed: a port that changes between HTTP and
+    HTTPS, and a service of HTTPS that the server leaves.
     """
     for service in virtual_services:
         named = [one for one in service["real_servers"] if name in (one["name"], one["address"])]
@@ -33,7 +34,7 @@ def deployed(virtual_services: Sequence[Parameters], name: str, configuration: s
                 continue
             was = {kind for kind, keyword in _WEB_CHECKS.items() if keyword in found["checks"]}
             will = {check["type"] for check in declared.get("checks") or service["checks"]} & set(_WEB_CHECKS)
-            if not was or not will or was & will:
+            if (not was or not will or was & will) and (declared or "https" not in was):
                 known = {key: found[key] for key in ("name", "address", "track_file")}
                 numbers = {key: int(found[key] or 0) for key in ("port", "weight")}
                 usual = {"checks": [], "inhibit_on_failure": False, "raw": []}

@@ -52,21 +52,32 @@ def changes(
     return found
 
 
-def ports_of(
-    table: Sequence[Parameters], virtual_services: Sequence[Parameters], addresses: Collection[str]
-) -> tuple[set[int], set[int]]:
-    """Return the ports that a table sends to, and those of a host to which NAT brings declared services."""
-    sent, kept, own = set(), set(), set(map(_canonical, addresses))
+def sent_ports(table: Sequence[Parameters]) -> set[int]:
+    """Return the ports that a table sends to; none where it has a firewall mark, which stands for any."""
+    sent: set[int] = set()
     for service in table:
         sent |= {_name(service, one)[1] for one in service["destinations"]} or {service.get("port") or 0}
-        if service.get("protocol") == "tcp" and any(is_on(one, _key(service)) for one in virtual_services):
-            kept |= {one["port"] for one in service["destinations"] if one["address"] in own and _is_nat(one)}
-    # A firewall mark stands for any port.
-    return (set() if 0 in sent else sent), kept
+    return set() if 0 in sent else sent
 
 
-def _is_nat(destination: Parameters) -> bool:
-    return bool(destination["forwarding"] == "nat")
+def web_ports(
+    table: Sequence[Parameters], virtual_services: Sequence[Parameters], addresses: Collection[str]
+) -> Iterator[tuple[int, int]]:
+    """Yield a host's port in each web service that stays: the one in the table, and the declared one.
+
+    They are the same where the host leaves the service. If that is one of HTTPS, the host may have no certificate any
+    more, and nothing is yielded.
+    """
+    own = set(map(_canonical, addresses))
+    for service in table:
+        declared = next((one for one in virtual_services if one["http"] and is_on(one, _key(service))), None)
+        port = next((_name(service, one)[1] for one in service["destinations"] if one["address"] in own), 0)
+        if not declared or not port:
+            continue
+        if stays := [one["port"] for one in declared["real_servers"] if _canonical(one["address"]) in own]:
+            yield port, stays[0]
+        elif all(check["type"] != "https" for check in declared["checks"]):
+            yield port, port
 
 
 def _change(

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor, wait
 from pathlib import Path
 from typing import Any
 
@@ -53,12 +54,25 @@ def test_forwarding_and_port_change(cluster: Cluster, forwarding: str, port: int
         assert [one for one in (80, 8000, 8001) if f":{one} " in listening] == [port]
 
 
-def test_port_turns_from_http_to_https(cluster: Cluster, tmp_path: Path) -> None:
+def test_server_leaves_one_of_two_ports_which_then_turns_to_https_and_nat(cluster: Cluster, tmp_path: Path) -> None:
     for name, text in zip(("certificate", "key"), certificate(30)):
         (tmp_path / name).write_text(text)
-    tls = {"certificate": f"{tmp_path}/certificate", "key": f"{tmp_path}/key", "ports": [8443]}
-    other = {"name": "other", "ports": [8443]}
-    change(cluster, {"name": "web"}, other)
-    sites = [{"name": "default", "tls": tls, "redirect": False}]
-    change(cluster, {"name": "web"}, {**other, "check": "https"}, nginx_sites=sites)
-    assert cluster.run(cluster.client, f"curl --silent --insecure --fail https://{cluster.vip}:8443/static.txt")
+
+    def sites(port: int) -> list[dict[str, Any]]:
+        tls = {"certificate": f"{tmp_path}/certificate", "key": f"{tmp_path}/key", "ports": [port]}
+        return [{"name": "default", "tls": tls, "redirect": False}]
+
+    web, other = {"name": "web"}, {"name": "other", "ports": [8443]}
+    change(cluster, web, other)
+    with Load(cluster, rate=10, timeout=10, port=8443) as load:
+        change(cluster, web, {**other, "real_servers": ["web2"]})
+    assert not [one for one in load.samples() if one.failed]
+    change(cluster, web, {**other, "check": "https"}, nginx_sites=sites(8443))
+    ask = f"curl --silent --show-error --insecure --fail --max-time 10 https://{cluster.vip}:8443/static.txt"
+    with ThreadPoolExecutor() as pool:
+        moved = {**other, "check": "https", "forwarding": "nat", "real_servers": "web:8444"}
+        run = pool.submit(change, cluster, web, moved, nginx_sites=sites(8444), **NAT)
+        while not wait([run], 0.3).done:
+            cluster.run(cluster.client, ask)
+        run.result()
+    assert cluster.run(cluster.client, ask)

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.lvs.ha_web.plugins.filter.nfs import nfs_obsolete
-from ansible_collections.lvs.ha_web.plugins.filter.transition import ports_in_transition, without_redirects_to
+from ansible_collections.lvs.ha_web.plugins.filter.transition import ports_in_transition, sites_in_transition
 from ansible_collections.lvs.ha_web.plugins.module_utils._deployed_servers import deployed
 from ansible_collections.lvs.ha_web.plugins.module_utils._topology.build import build
 from unit.keepalived_conf import render
@@ -30,6 +30,7 @@ def topology(**keys):
         ({"real_servers": [ONE]}, {}, []),
         ({"real_servers": [ONE, {**TWO, "name": "old"}]}, {}, [(80, 80, "web/old")]),
         ({}, {"check": "https"}, []),
+        ({"check": "https"}, {"check": "https", "real_servers": [ONE]}, []),
         ({}, {"check": "tcp"}, [(80, 80, "web/s2")]),
         ({"check": "tcp"}, {"check": "ping", "protocol": "sctp"}, []),
     ],
@@ -39,21 +40,38 @@ def test_server_as_the_director_has_it(before, after, known):
     assert [(one["port"], its["port"], its["track_file"].split("servers/")[1]) for one, its in found] == known
 
 
+def at(port):
+    return {"forwarding": "nat", "real_servers": [{**TWO, "port": port}]}
+
+
 @pytest.mark.parametrize(
-    ("forwarding", "sent", "heard", "wanted"),
+    ("sent", "declared", "heard", "awaited", "former"),
     [
-        ("dr", 80, [80], {"awaited": [], "former": []}),
-        ("dr", 80, [80, 443], {"awaited": [443], "former": []}),
-        ("nat", 8000, [8001], {"awaited": [8001], "former": [8000]}),
+        ({}, {}, [80], [], []),
+        ({}, {}, [80, 443], [443], []),
+        ({"port": 8000}, at(8001), [8001], [], [(8000, 8001)]),
+        ({}, at(8000), [8000], [], [(80, 8000)]),
+        ({"port": 8000}, {}, [80], [], [(8000, 80)]),
+        ({}, {"real_servers": [ONE]}, [], [], [(80, 80)]),
+        ({}, {"real_servers": [ONE], "check": "https"}, [], [], []),
+        ({"port": 2525}, {**at(2525), "check": "smtp"}, [], [], []),
     ],
 )
-def test_ports(forwarding, sent, heard, wanted):
-    server = {"address": TWO["address"], "port": sent, "forwarding": forwarding}
-    table = [{"address": VIP, "port": 80, "protocol": "tcp", "destinations": [server]}]
+def test_ports(sent, declared, heard, awaited, former):
+    table = [{"address": VIP, "port": 80, "protocol": "tcp", "destinations": [{"address": TWO["address"], **sent}]}]
     node = {"addresses": [TWO["address"]], "listeners": [{"port": port} for port in heard]}
-    services = topology().as_dict()["virtual_services"]
-    assert ports_in_transition(table, services, node) == wanted
+    services = topology(**declared).as_dict()["virtual_services"]
+    former = [{"port": old, "successor": new} for old, new in former]
+    assert ports_in_transition(table, services, node) == {"awaited": awaited, "former": former}
     assert ports_in_transition([], services, node) == {"awaited": [], "former": []}
+
+
+def test_former_port_is_served_as_its_successor():
+    tls = {"certificate": "/a.crt", "key": "/a.key"}
+    sites = [{"name": "a", "ports": ["8000"], "tls": tls}, {"name": "b", "ports": [81]}, {"name": "c"}, "wrong"]
+    former = [{"port": 80, "successor": 8000}, {"port": 8443, "successor": 443}]
+    changed = {"name": "a", "ports": [8000, 80], "tls": {**tls, "ports": [443, 8443]}}
+    assert sites_in_transition(sites, {"awaited": [], "former": former}) == [changed, *sites[1:]]
 
 
 def test_only_redirects_to_a_port_that_is_awaited_wait():
@@ -64,7 +82,8 @@ def test_only_redirects_to_a_port_that_is_awaited_wait():
         {"name": "moved", "tls": {**tls, "ports": [8443]}, "redirect": "https://example.org"},
         {"name": "plain"},
     ]
-    assert without_redirects_to(sites, [8443]) == [{**sites[0], "redirect": False}, *sites[1:]]
+    changed = sites_in_transition(sites, {"awaited": [8443], "former": []})
+    assert [site.get("redirect") for site in changed] == [False, None, "https://example.org", None]
 
 
 def test_old_shares_stay_mounted_unless_they_are_in_the_way():

@@ -46,7 +46,7 @@ __nginx_protected: "{{ __nginx_hosts | map(attribute='access', default=[]) | fla
 
 __nginx_wishes:
   sites: "{{ nginx_sites | lvs.ha_web.with_applications('sites', ha_web_applications | default([]))
-    | lvs.ha_web.without_redirects_to(__nginx_transition.awaited | default([])) }}"
+    | lvs.ha_web.sites_in_transition(__nginx_transition | default({})) }}"
   pools: "{{ nginx_pools }}"
   apache_port: "{{ nginx_apache_port }}"
   apache_tls_port: "{{ nginx_apache_tls_port if __nginx_apache_over_tls.rc | default(1) == 0 else 0 }}"
@@ -61,8 +61,8 @@ __nginx_wishes:
   tls_checks: "{{ __nginx_tls_checks }}"
   document_root: "{{ nginx_document_root }}"
   listeners: "{{ __nginx_listeners }}"
-  extra_ports: "{{ nginx_extra_ports + __nginx_transition.former if __nginx_transition.former | default([])
-    else nginx_extra_ports }}"
+  extra_ports: "{{ nginx_extra_ports + __nginx_transition.former | map(attribute='port')
+    if __nginx_transition.former | default([]) else nginx_extra_ports }}"
   served_by: "{{ nginx_served_by }}"
   client_max_body_size: "{{ nginx_client_max_body_size }}"
   client_timeouts: "{{ nginx_client_timeouts }}"
