@@ -29,7 +29,7 @@
 
     - name: Warn where no director holds the claim
       ansible.builtin.debug:
-        msg: "WARNING: no director holds this run's claim. Make sure that nobody else changes the cluster now."
+        msg: "WARNING: no director holds the claim of this run. Make sure that nobody else changes the cluster now."
       when: inventory_hostname == claimant and answers | length == 0 and ha_web_claimed_on | default(none) != []
 
     - name: Remember the directors that have answered

@@ -227,22 +227,15 @@ def refused_without_a_change(desk: Desk, *arguments: str) -> str:
     return said
 
 
-def test_deploy_warns_of_an_open_folder_and_of_a_claim_that_is_missing(desk: Desk) -> None:
+def test_deploy_warns_of_an_open_folder(desk: Desk) -> None:
     desk.run("restore", "--extra-vars=node=web2")
     (FOLDER / "shop/public/private").mkdir()
     for name, text in {".htaccess": "Require all denied\n", "key.txt": "open"}.items():
         (FOLDER / "shop/public/private" / name).write_text(text)
     commit("6")
-    for node in desk.cluster.directors:
-        desk.cluster.run(node, "rm -f /run/ha-web-claim; mkdir /run/ha-web-claim")
-    try:
-        said = desk.run("deploy", ONLY_SHOP)
-    finally:
-        for node in desk.cluster.directors:
-            desk.cluster.run(node, "rmdir /run/ha-web-claim")
+    said = desk.run("deploy", ONLY_SHOP)
     assert ask(desk, "web2", "/private/key.txt") == "open"
     assert re.search(r"\[WARNING\]: [^\[]*/private", said), said
-    assert "claim on lvs2 was not updated" in said and "no director holds this run's claim" in said
 
 
 def test_file_made_by_hand_is_not_overwritten(desk: Desk) -> None:

@@ -33,6 +33,18 @@ def test_run_that_meets_another_changes_nothing(cluster, name, tmp_path):
     assert not any(playbook.recap(said).values()), said
 
 
+def test_run_that_cannot_claim_the_cluster_warns(cluster):
+    for node in cluster.directors:
+        cluster.run(node, f"rm -f {CLAIM}; mkdir {CLAIM}")
+    try:
+        said = playbook.output(cluster.engine, cluster.inventory, "lvs.ha_web.site", "--tags=always")
+    finally:
+        for node in cluster.directors:
+            cluster.run(node, f"rmdir {CLAIM}")
+    assert f"claim on {cluster.directors[-1]} was not updated" in said, said
+    assert " ".join(said.split()).count("no director holds the claim of this run") == 1, said
+
+
 def test_port_is_added_after_a_run_that_has_died(cluster):
     claim(cluster, 0)
     with Load(cluster, "/static.txt", rate=10) as load:
