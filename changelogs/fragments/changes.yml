@@ -26,6 +26,7 @@ bugfixes:
     Servers also leave the pool for their reload when a service or a director is new, or a service is renamed."
   - "site playbook - nginx keeps a port until the directors no longer send to it: when a service changes to NAT or to
     another port of its servers, and when a server leaves one of its services."
+  - "keepalived role - a service whose servers all get another port no longer fails until the first health check."
   - "keepalived role - a drained server stays out of a service that is added or renamed."
   - "site playbook - a share that is no longer declared stays mounted until all web servers have been reloaded."
   - "application role - deletes only its own releases, and refuses a folder that another tool has made."

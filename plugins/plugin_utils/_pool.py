@@ -104,12 +104,28 @@ def _change(
         # table has failed. Where there are none either, such as when the forwarding of all changes, nothing is gained.
         key = _key(service)
         known = {_canonical(address) for claim, address in former.real_servers if claim.is_on(key)}
-        entering = [one for one in servers.values() if one["weight"] and known and one["address"] not in known]
+        entering = [
+            one
+            for one in servers.values()
+            if one["weight"] and known and (one["address"] not in known or _changes_port(one, leaving))
+        ]
         if not entering:
             return
     if entering:
         found.enter.append({**service, "destinations": entering})
     _leave(found, service, leaving)
+
+
+def _changes_port(wanted: Parameters, leaving: Sequence[Parameters]) -> bool:
+    """Tell whether it serves now at another port, and can at the new one. NAT's gateway may not be there before NAT."""
+    return any(
+        one["address"] == wanted["address"] and one["weight"] and (wanted["forwarding"] != "nat" or _is_nat(one))
+        for one in leaving
+    )
+
+
+def _is_nat(destination: Parameters) -> bool:
+    return bool(destination["forwarding"] == "nat")
 
 
 def _goes_another_way(destination: Parameters, wanted: Parameters) -> bool:

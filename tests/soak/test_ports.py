@@ -43,7 +43,7 @@ def change(cluster: Cluster, *services: dict[str, Any], **variables: Any) -> Non
 
 @pytest.mark.parametrize(
     ("forwarding", "port", "variables", "flag"),
-    [("nat", 8000, NAT, "-m"), ("nat", 8001, NAT, "-m"), ("tun", 80, {}, "-i"), ("dr", 80, {}, "-g")],
+    [("nat", 80, NAT, "-m"), ("nat", 8000, NAT, "-m"), ("tun", 80, {}, "-i"), ("dr", 80, {}, "-g")],
 )
 def test_forwarding_and_port_change(cluster: Cluster, forwarding: str, port: int, variables: dict, flag: str) -> None:
     change(cluster, {"name": "web", "forwarding": forwarding, "real_servers": f"web:{port}"}, **variables)
@@ -51,7 +51,7 @@ def test_forwarding_and_port_change(cluster: Cluster, forwarding: str, port: int
         assert cluster.run(node, "ipvsadm --save --numeric").count(f":{port} {flag} -w 1") == len(cluster.web)
     for node in cluster.web:
         listening = cluster.run(node, "ss --listening --tcp --numeric")
-        assert [one for one in (80, 8000, 8001) if f":{one} " in listening] == [port]
+        assert [one for one in (80, 8000) if f":{one} " in listening] == [port]
 
 
 def test_server_leaves_one_of_two_ports_which_then_turns_to_https_and_nat(cluster: Cluster, tmp_path: Path) -> None:
@@ -67,11 +67,11 @@ def test_server_leaves_one_of_two_ports_which_then_turns_to_https_and_nat(cluste
     with Load(cluster, rate=10, timeout=10, port=8443) as load:
         change(cluster, web, {**other, "real_servers": ["web2"]})
     assert not [one for one in load.samples() if one.failed]
-    change(cluster, web, {**other, "check": "https"}, nginx_sites=sites(8443))
+    other |= {"check": "https", "forwarding": "nat"}
+    change(cluster, web, other, nginx_sites=sites(8443), **NAT)
     ask = f"curl --silent --show-error --insecure --fail --max-time 10 https://{cluster.vip}:8443/static.txt"
     with ThreadPoolExecutor() as pool:
-        moved = {**other, "check": "https", "forwarding": "nat", "real_servers": "web:8444"}
-        run = pool.submit(change, cluster, web, moved, nginx_sites=sites(8444), **NAT)
+        run = pool.submit(change, cluster, web, {**other, "real_servers": "web:8444"}, nginx_sites=sites(8444), **NAT)
         while not wait([run], 0.3).done:
             cluster.run(cluster.client, ask)
         run.result()

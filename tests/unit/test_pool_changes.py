@@ -130,6 +130,27 @@ CASES: dict[str, tuple[list[dict[str, Any]], list[dict[str, Any]], str | None, l
         [],
         [f"80 {S21}"],
     ),
+    "NAT's port of all": (
+        topology(*({"name": one, "address": one, "port": 8080} for one in (S21, S22, S23)), forwarding="nat"),
+        [kernel((S21, NAT | {"port": 8081}), (S22, NAT | {"port": 8081, "weight": 0}))],
+        configuration(S21, S22, S23),
+        [f"80 {S21} 1"],
+        [f"80 {S21}", f"80 {S22}"],
+    ),
+    "from NAT's port to direct routing": (
+        topology(S21),
+        [kernel((S21, NAT | {"port": 8081}))],
+        configuration(S21),
+        [f"80 {S21} 1"],
+        [f"80 {S21}"],
+    ),
+    "to NAT and another port at once": (
+        topology({"name": S21, "address": S21, "port": 8080}, forwarding="nat"),
+        [kernel(S21)],
+        configuration(S21),
+        [],
+        [],
+    ),
     "tunnels": (
         topology(S21, forwarding="tun", tunnel_type="gue", tunnel_port=6080),
         [kernel((S21, OF_TUNNELS), (S22, OF_TUNNELS))],
