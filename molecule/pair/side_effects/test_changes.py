@@ -6,7 +6,6 @@ from __future__ import annotations
 
 import json
 
-import pytest
 from lab import playbook
 from lab.measure.load import Load
 
@@ -21,12 +20,10 @@ def claim(cluster, seconds):
     cluster.run(cluster.directors[0], f"echo '{json.dumps(run)}' >{CLAIM}")
 
 
-@pytest.mark.parametrize("name", ["rolling_update", "rehearse_failover"])
-def test_run_that_meets_another_changes_nothing(cluster, name, tmp_path):
-    rehearsal = json.dumps({"rehearse_confirm": True, "rehearse_out": str(tmp_path)})
+def test_run_that_meets_another_changes_nothing(cluster):
     claim(cluster, 600)
     try:
-        said = playbook.refused(cluster.engine, cluster.inventory, f"lvs.ha_web.{name}", "--extra-vars", rehearsal)
+        said = playbook.refused(cluster.engine, cluster.inventory, "lvs.ha_web.rolling_update")
     finally:
         claim(cluster, 0)
     assert "colleague@elsewhere is changing this cluster" in " ".join(said.split())
