@@ -13,7 +13,7 @@ molecule molecule-all again soak page-test test: export HA_WEB_TESTS := 1
 # A scenario, and at the very end what failed in it.
 FAILED := build/failed-tests.$(or $(HA_WEB_LAB),ha-web-lab)
 # Pure as well, but in a browser, or in promtool.
-PAGE_TESTS := tests/unit/monitor_page tests/unit/prometheus
+PAGE_TESTS := tests/unit/roles/monitor/page tests/unit/roles/monitor/prometheus
 # What makes the documentation; ansible-core is that of .venv.
 DOCS := build/venv-docs
 # A cluster to look at needs less than the tests do.

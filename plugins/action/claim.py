@@ -11,7 +11,8 @@ from typing import Any
 
 from ansible import constants
 from ansible.plugins.action import ActionBase
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._run import has_ended, this_run
+
+from ..plugin_utils._run import has_ended, this_run
 
 
 class ActionModule(ActionBase):

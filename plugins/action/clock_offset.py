@@ -10,7 +10,8 @@ from typing import Any
 
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
-from ansible_collections.lvs.ha_web.plugins.plugin_utils import _clocks
+
+from ..plugin_utils._rehearsal.clocks import Answer, offset
 
 
 class ActionModule(ActionBase):
@@ -24,13 +25,13 @@ class ActionModule(ActionBase):
         if not 1 <= tries <= 20:
             raise AnsibleActionFail(f"tries is {tries}, and must be from 1 to 20.")
         answers = [self._ask() for _number in range(tries)]
-        return {**result, "changed": False, **_clocks.offset(answers)._asdict()}
+        return {**result, "changed": False, **offset(answers)._asdict()}
 
-    def _ask(self) -> _clocks.Answer:
+    def _ask(self) -> Answer:
         asked = time.time()
         said = self._low_level_execute_command("date +%s.%N")
         answered = time.time()
         try:
-            return _clocks.Answer(asked, float(said["stdout"]), answered)
+            return Answer(asked, float(said["stdout"]), answered)
         except ValueError as error:
             raise AnsibleActionFail(f"the host does not tell its time: {said['stdout']}{said['stderr']}") from error

@@ -8,7 +8,8 @@ from __future__ import annotations
 from typing import Any
 
 from ansible.plugins.action import ActionBase
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._roles import GROUPS, refusals
+
+from ..plugin_utils._roles import GROUPS, refusals
 
 
 class ActionModule(ActionBase):

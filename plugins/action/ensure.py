@@ -12,12 +12,13 @@ from typing import Any
 from ansible.errors import AnsibleActionFail
 from ansible.module_utils.common.text.converters import to_bytes
 from ansible.plugins.action import ActionBase
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.apply import Applier, FailedError
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.audit import said
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.footprint import footprint
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.model import Step, StepError, flushed, steps, tree
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.questions import question
+
+from ..plugin_utils._inventory import plain
+from ..plugin_utils._steps.apply import Applier, FailedError
+from ..plugin_utils._steps.audit import said
+from ..plugin_utils._steps.footprint import footprint
+from ..plugin_utils._steps.model import Step, StepError, flushed, steps, tree
+from ..plugin_utils._steps.questions import question
 
 # Ansible's own, whatever else has these names.
 _TEMPLATE, _COPY = "ansible.legacy.template", "ansible.legacy.copy"

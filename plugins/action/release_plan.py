@@ -15,10 +15,11 @@ from typing import Any
 
 from ansible import constants
 from ansible.plugins.action import ActionBase
-from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, ReleaseError
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._release.moves import moves
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._release.plan import Seen, agreed, findings, plan
+
+from ..module_utils._application.model import Application, ReleaseError
+from ..plugin_utils._inventory import plain
+from ..plugin_utils._release.moves import moves
+from ..plugin_utils._release.plan import Seen, agreed, findings, plan
 
 
 class ActionModule(ActionBase):

@@ -42,8 +42,8 @@ _value:
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._adopt.inventory import adopt
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
+from ..plugin_utils._adopt.inventory import adopt
+from ..plugin_utils._inventory import plain
 
 
 def adopted(configurations: Mapping[str, str], addresses: Mapping[str, Sequence[str]] | None = None) -> dict[str, Any]:

@@ -48,8 +48,9 @@ from typing import Any
 
 from ansible import context
 from ansible.errors import AnsibleFilterError
-from ansible_collections.lvs.ha_web.plugins.module_utils._problems import report
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory_sources import without_hosts
+
+from ..module_utils._problems import report
+from ..plugin_utils._inventory_sources import without_hosts
 
 _ONLY_LOOKING = ("syntax", "listtasks", "listtags")
 

@@ -43,9 +43,9 @@ from collections.abc import Callable, Mapping
 from dataclasses import asdict
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils import _apache
-from ansible_collections.lvs.ha_web.plugins.module_utils._fields import whole
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
+from ..plugin_utils import _apache
+from ..plugin_utils._fields import whole
+from ..plugin_utils._inventory import plain
 
 
 def apache_configuration(values: Mapping[str, Any]) -> dict[str, Any]:

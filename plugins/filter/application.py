@@ -11,11 +11,12 @@ from dataclasses import asdict
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.lvs.ha_web.plugins.module_utils._application import declaration, derived
-from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application
-from ansible_collections.lvs.ha_web.plugins.module_utils._fields import Problems
-from ansible_collections.lvs.ha_web.plugins.module_utils._problems import report
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
+
+from ..module_utils._application.model import Application
+from ..module_utils._problems import report
+from ..plugin_utils._application import declaration, derived
+from ..plugin_utils._fields import Problems
+from ..plugin_utils._inventory import plain
 
 Results = Sequence[Mapping[str, Any]]
 

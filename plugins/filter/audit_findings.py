@@ -93,8 +93,9 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._audit.audit import Limits, Reading, audit
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
+
+from ..plugin_utils._audit.audit import Limits, Reading, audit
+from ..plugin_utils._inventory import plain
 
 _TIERS = ("directors", "web", "servers", "storage", "monitor")
 

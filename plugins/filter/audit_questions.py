@@ -39,8 +39,8 @@ _value:
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._audit.node import merged, questions
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
+from ..plugin_utils._audit.node import merged, questions
+from ..plugin_utils._inventory import plain
 
 
 def audit_questions(roles: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:

@@ -40,8 +40,8 @@ _value:
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._audit.report import report
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
+from ..plugin_utils._audit.report import report
+from ..plugin_utils._inventory import plain
 
 
 def audit_report(audit: Mapping[str, Any]) -> str:

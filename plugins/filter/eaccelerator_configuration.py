@@ -57,8 +57,8 @@ from collections.abc import Callable, Mapping
 from dataclasses import asdict
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils import _eaccelerator
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
+from ..plugin_utils import _eaccelerator
+from ..plugin_utils._inventory import plain
 
 
 def eaccelerator_configuration(values: Mapping[str, Any], version: str) -> dict[str, Any]:

@@ -54,9 +54,9 @@ _value:
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils import _eaccelerator
-from ansible_collections.lvs.ha_web.plugins.module_utils._problems import report
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
+from ..module_utils._problems import report
+from ..plugin_utils import _eaccelerator
+from ..plugin_utils._inventory import plain
 
 
 def eaccelerator_errors(values: Mapping[str, Any], version: str) -> str:

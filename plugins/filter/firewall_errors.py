@@ -55,9 +55,9 @@ _value:
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils import _firewall
-from ansible_collections.lvs.ha_web.plugins.module_utils._problems import report
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
+from ..module_utils._problems import report
+from ..plugin_utils import _firewall
+from ..plugin_utils._inventory import plain
 
 
 def firewall_errors(values: Mapping[str, Any], unstated: Sequence[str] = (), connection: str = "") -> str:

@@ -75,10 +75,11 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.lvs.ha_web.plugins.module_utils import _firewall
-from ansible_collections.lvs.ha_web.plugins.module_utils._problems import report
-from ansible_collections.lvs.ha_web.plugins.module_utils._topology.model import Opening
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
+
+from ..module_utils._problems import report
+from ..plugin_utils import _firewall
+from ..plugin_utils._inventory import plain
+from ..plugin_utils._topology.model import Opening
 
 
 def firewall_ruleset(

@@ -9,10 +9,11 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.footprint import footprint
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.model import steps
 from jinja2 import UndefinedError
+
+from ..plugin_utils._inventory import plain
+from ..plugin_utils._steps.footprint import footprint
+from ..plugin_utils._steps.model import steps
 
 
 def of_role(role: Mapping[str, Any], lists: Sequence[Any] | Mapping[str, Sequence[Any]]) -> dict[str, Any]:

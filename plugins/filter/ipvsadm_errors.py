@@ -58,18 +58,14 @@ from typing import Any
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible.module_utils.errors import UnsupportedError
-from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.declaration import (
-    Declaration,
-    DeclarationError,
-    Scope,
-    read,
-)
-from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.model import endpoint
-from ansible_collections.lvs.ha_web.plugins.module_utils._managed_services import Claim
-from ansible_collections.lvs.ha_web.plugins.module_utils._problems import Problem, report
-from ansible_collections.lvs.ha_web.plugins.modules.ipvs import argument_spec
-from ansible_collections.lvs.ha_web.plugins.plugin_utils import _keepalived
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._keepalived import Configuration
+
+from ..module_utils._ipvs.declaration import Declaration, DeclarationError, Scope, read
+from ..module_utils._ipvs.model import endpoint
+from ..module_utils._managed_services import Claim
+from ..module_utils._problems import Problem, report
+from ..modules.ipvs import argument_spec
+from ..plugin_utils._keepalived import parser as _keepalived
+from ..plugin_utils._keepalived.parser import Configuration
 
 
 def ipvsadm_errors(

@@ -12,7 +12,7 @@ from base64 import b64decode
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.filter.nginx_certificates import nginx_certificates
+from .nginx_certificates import nginx_certificates
 
 Values = Mapping[str, Any]
 

@@ -55,8 +55,8 @@ _value:
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils import _monitor
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
+from ..plugin_utils import _monitor
+from ..plugin_utils._inventory import plain
 
 
 def monitor_configuration(

@@ -47,10 +47,10 @@ _value:
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._monitor import problems
-from ansible_collections.lvs.ha_web.plugins.module_utils._problems import report
-from ansible_collections.lvs.ha_web.plugins.plugin_utils import _certificates
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
+from ..module_utils._problems import report
+from ..plugin_utils import _certificates
+from ..plugin_utils._inventory import plain
+from ..plugin_utils._monitor import problems
 
 
 def monitor_errors(values: Mapping[str, Any]) -> str:

@@ -36,7 +36,7 @@ _value:
 from collections.abc import Callable
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._monitor import peer_secret
+from ..plugin_utils._monitor import peer_secret
 
 
 def monitor_peer_secret(secret: str) -> str:

@@ -37,8 +37,8 @@ _value:
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._monitor import urls
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
+from ..plugin_utils._inventory import plain
+from ..plugin_utils._monitor import urls
 
 
 def monitor_urls(topology: Mapping[str, Any]) -> list[str]:

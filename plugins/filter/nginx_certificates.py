@@ -49,7 +49,7 @@ _value:
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._nginx import read_right
+from ..plugin_utils._nginx.inventory import read_right
 
 
 def nginx_certificates(values: Mapping[str, Any], hostvars: Mapping[str, Any] | None = None) -> list[dict[str, str]]:

@@ -70,9 +70,9 @@ _value:
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._nginx.configuration import build
-from ansible_collections.lvs.ha_web.plugins.module_utils._nginx.layout import lines
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._nginx import read_right
+from ..plugin_utils._nginx.configuration import build
+from ..plugin_utils._nginx.inventory import read_right
+from ..plugin_utils._nginx.layout import lines
 
 
 def nginx_configuration(

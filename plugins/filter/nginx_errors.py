@@ -40,7 +40,7 @@ _value:
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._nginx import in_words, read
+from ..plugin_utils._nginx.inventory import in_words, read
 
 
 def nginx_errors(values: Mapping[str, Any], hostvars: Mapping[str, Any] | None = None) -> str:

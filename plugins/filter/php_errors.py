@@ -68,9 +68,9 @@ _value:
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils import _php
-from ansible_collections.lvs.ha_web.plugins.module_utils._problems import report
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
+from ..module_utils._problems import report
+from ..plugin_utils import _php
+from ..plugin_utils._inventory import plain
 
 
 def php_errors(

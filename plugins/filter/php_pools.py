@@ -43,8 +43,8 @@ from collections.abc import Callable, Mapping
 from dataclasses import asdict
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils import _php
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
+from ..plugin_utils import _php
+from ..plugin_utils._inventory import plain
 
 
 def php_pools(values: Mapping[str, Any]) -> list[dict[str, Any]]:

@@ -40,8 +40,8 @@ _value:
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils import _php
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
+from ..plugin_utils import _php
+from ..plugin_utils._inventory import plain
 
 
 def php_settings(settings: Mapping[str, Any]) -> dict[str, str]:

@@ -69,8 +69,8 @@ _value:
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._pool import changes
+from ..plugin_utils._inventory import plain
+from ..plugin_utils._keepalived.pool import changes
 
 
 def pool_changes(

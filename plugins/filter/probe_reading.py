@@ -91,8 +91,9 @@ from dataclasses import asdict
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.lvs.ha_web.plugins.plugin_utils import _outage
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
+
+from ..plugin_utils._inventory import plain
+from ..plugin_utils._rehearsal import outage as _outage
 
 
 def probe_reading(

@@ -46,8 +46,8 @@ _value:
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._rehearsal_plan import difference
+from ..plugin_utils._inventory import plain
+from ..plugin_utils._rehearsal.plan import difference
 
 
 def rehearsal_difference(text: str, plan: Mapping[str, Any], name: str) -> str:

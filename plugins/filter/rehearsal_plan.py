@@ -48,8 +48,8 @@ _value:
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._rehearsal_plan import NUMBERS, Said, Wishes, plan
+from ..plugin_utils._inventory import plain
+from ..plugin_utils._rehearsal.plan import NUMBERS, Said, Wishes, plan
 
 
 def rehearsal_plan(

@@ -60,11 +60,12 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.lvs.ha_web.plugins.plugin_utils import _outage
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._clocks import Offset
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._rehearsal_page import page
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._rehearsal_report import Mark, Seen, report, table
+
+from ..plugin_utils._inventory import plain
+from ..plugin_utils._rehearsal import outage as _outage
+from ..plugin_utils._rehearsal.clocks import Offset
+from ..plugin_utils._rehearsal.page import page
+from ..plugin_utils._rehearsal.report import Mark, Seen, report, table
 
 
 def rehearsal_report(plan: Mapping[str, Any], samples: str, seen: Mapping[str, Any]) -> dict[str, Any]:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import topologies
+from ..plugin_utils._inventory import topologies
 
 
 class FilterModule:

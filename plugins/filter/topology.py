@@ -246,7 +246,8 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import topologies
+
+from ..plugin_utils._inventory import topologies
 
 
 def topology(hostvars: Mapping[str, Any], groups: Mapping[str, Sequence[str]]) -> dict[str, Any]:

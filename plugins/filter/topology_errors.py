@@ -50,14 +50,15 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ansible.utils.display import Display
-from ansible_collections.lvs.ha_web.plugins.module_utils._problems import report
-from ansible_collections.lvs.ha_web.plugins.module_utils._topology.build import build_all
-from ansible_collections.lvs.ha_web.plugins.module_utils._topology.clusters import doubts
-from ansible_collections.lvs.ha_web.plugins.module_utils._topology.model import TopologyError
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import as_written, inventory
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory_sources import unread
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._misspelt import unread_variables
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._roles import refusals
+
+from ..module_utils._problems import report
+from ..plugin_utils._inventory import as_written, inventory
+from ..plugin_utils._inventory_sources import unread
+from ..plugin_utils._misspelt import unread_variables
+from ..plugin_utils._roles import refusals
+from ..plugin_utils._topology.build import build_all
+from ..plugin_utils._topology.clusters import doubts
+from ..plugin_utils._topology.model import TopologyError
 
 
 def topology_errors(hostvars: Mapping[str, Any], groups: Mapping[str, Sequence[str]]) -> str:

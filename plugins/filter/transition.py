@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._fields import Problems
-from ansible_collections.lvs.ha_web.plugins.module_utils._nginx.sites import read_sites
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._pool import sent_ports, web_ports
+from ..plugin_utils._fields import Problems
+from ..plugin_utils._inventory import plain
+from ..plugin_utils._keepalived.pool import sent_ports, web_ports
+from ..plugin_utils._nginx.sites import read_sites
 
 Entries = Sequence[Mapping[str, Any]]
 

@@ -9,8 +9,8 @@ import stat
 from collections.abc import Mapping
 from pathlib import Path
 
+from ._atomic_write import replace
 from ._found.node import RefusedError, parameter, set_parameter
-from ._whole_files import replace
 
 
 def apply(file: str, values: Mapping[str, str]) -> None:

@@ -9,7 +9,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ._whole_files import is_read_only, replace_anyway
+from ._atomic_write import is_read_only, replace_anyway
 
 # Below any weight there is: the server stays in the table, with the weight 0. Which of them tells who drained it.
 DRAINED, UPDATING = -100_000, -100_001

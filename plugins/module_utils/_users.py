@@ -9,6 +9,8 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from typing import NamedTuple
 
+WEB_USER = "www-data"
+
 
 class User(NamedTuple):
     uid: int

@@ -158,7 +158,7 @@ from contextlib import suppress
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lvs.ha_web.plugins.module_utils._whole_files import is_read_only
+from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import is_read_only
 
 _PROPERTIES = (
     "Id",

@@ -112,10 +112,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.urls import open_url
+from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import flush, make_folder
 from ansible_collections.lvs.ha_web.plugins.module_utils._eaccelerator_build import places, source
 from ansible_collections.lvs.ha_web.plugins.module_utils._eaccelerator_build.php import Php
 from ansible_collections.lvs.ha_web.plugins.module_utils._problems import report
-from ansible_collections.lvs.ha_web.plugins.module_utils._whole_files import flush, make_folder
 
 
 def _content(given: Mapping[str, Any]) -> bytes:

@@ -195,8 +195,8 @@ said:
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lvs.ha_web.plugins.module_utils import _sysctl
-from ansible_collections.lvs.ha_web.plugins.module_utils._answers import answers
 from ansible_collections.lvs.ha_web.plugins.module_utils._found import model, node, record
+from ansible_collections.lvs.ha_web.plugins.module_utils._step_state import answers
 
 _ACTIONS = ("template", "copy", "file", "systemd_service", "apt", "user", "group", "sysctl")
 # The module reads wanted, checksum and sysctl. All else that a user gives is the action plugin's.

@@ -57,7 +57,7 @@ findings:
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.advice import Site
 from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.search import search
-from ansible_collections.lvs.ha_web.plugins.module_utils._php import WEB_USER
+from ansible_collections.lvs.ha_web.plugins.module_utils._users import WEB_USER
 
 
 def main() -> None:

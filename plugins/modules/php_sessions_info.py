@@ -43,8 +43,8 @@ RETURN = r"""
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lvs.ha_web.plugins.module_utils._php import WEB_USER
 from ansible_collections.lvs.ha_web.plugins.module_utils._php_sessions import of_other_users, replaceable
+from ansible_collections.lvs.ha_web.plugins.module_utils._users import WEB_USER
 
 
 def main() -> None:

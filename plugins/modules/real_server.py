@@ -186,7 +186,6 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.kernel import Ker
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.model import DestinationId, ServiceId, Table
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.silence import CONNECTIONS, Where, silent
 from ansible_collections.lvs.ha_web.plugins.module_utils._managed_services import Address, comes_here, is_on
-from ansible_collections.lvs.ha_web.plugins.module_utils._topology.control import keepalived_weighs
 from ansible_collections.lvs.ha_web.plugins.module_utils._track_files import (
     Chosen,
     TrackFileError,
@@ -198,6 +197,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._track_files import (
     state_of,
     write,
 )
+from ansible_collections.lvs.ha_web.plugins.module_utils._track_paths import keepalived_weighs
 
 POLL = 0.1  # seconds between looks at the kernel
 SETTLED = 1.0  # seconds without an active connection: a handshake that was on its way is established by then

@@ -70,9 +70,8 @@ from contextlib import ExitStack, suppress
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
-
-from ..module_utils._shares import mirror, mounts
-from ..module_utils._shares.mounts import Mount, ShareError
+from ansible_collections.lvs.ha_web.plugins.module_utils._shares import mirror, mounts
+from ansible_collections.lvs.ha_web.plugins.module_utils._shares.mounts import Mount, ShareError
 
 # After a copy that took longer, another catches up before writers are stopped.
 _LONG_S = 10

@@ -65,7 +65,6 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lvs.ha_web.plugins.module_utils._topology.control import STANDBY
 from ansible_collections.lvs.ha_web.plugins.module_utils._track_files import (
     TrackFileError,
     orders,
@@ -73,6 +72,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._track_files import (
     refuse_read_only,
     write,
 )
+from ansible_collections.lvs.ha_web.plugins.module_utils._track_paths import STANDBY
 
 CONFIGURATION = Path("/etc/keepalived/keepalived.conf")
 

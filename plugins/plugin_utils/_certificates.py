@@ -15,8 +15,8 @@ from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._nginx.model import Site, Tls
-from ansible_collections.lvs.ha_web.plugins.module_utils._problems import Problem
+from ..module_utils._problems import Problem
+from ._nginx.model import Site, Tls
 
 # ansible-core brings it along; only the environments in which ansible-test imports every plugin lack it.
 with suppress(ImportError):

@@ -13,9 +13,10 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 from ansible.template import Templar
-from ansible_collections.lvs.ha_web.plugins.module_utils._topology.build import build_all
-from ansible_collections.lvs.ha_web.plugins.module_utils._topology.declared.inventory import Inventory, UnreadableError
-from ansible_collections.lvs.ha_web.plugins.module_utils._topology.model import TopologyError
+
+from ._topology.build import build_all
+from ._topology.declared.inventory import Inventory, UnreadableError
+from ._topology.model import TopologyError
 
 Written = Callable[[str], Mapping[str, Any]]
 

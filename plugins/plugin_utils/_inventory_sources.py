@@ -14,7 +14,8 @@ from typing import Any, NamedTuple
 import yaml
 from ansible.inventory.manager import IGNORED
 from ansible.utils.path import unfrackpath
-from ansible_collections.lvs.ha_web.plugins.module_utils._problems import Problem
+
+from ..module_utils._problems import Problem
 
 _YAML = (".yml", ".yaml", ".json")
 _UTF16 = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)

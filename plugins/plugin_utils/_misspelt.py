@@ -11,11 +11,11 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cache
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._meant import meant
-from ansible_collections.lvs.ha_web.plugins.module_utils._topology.declared.services import SERVICE_KEYS
-from ansible_collections.lvs.ha_web.plugins.module_utils._topology.model import TIERS
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import Written
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._roles import GROUPS, ROLES, specifications
+from ._inventory import Written
+from ._roles import GROUPS, ROLES, specifications
+from ._suggestions import meant
+from ._topology.declared.services import SERVICE_KEYS
+from ._topology.model import TIERS
 
 # Of letters that two names share: one is wrong, or two of a long name.
 _ALIKE = 0.9

@@ -17,12 +17,13 @@ from ansible.errors import AnsibleError, AnsibleTemplateSyntaxError, AnsibleUnde
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
-from ansible_collections.lvs.ha_web.plugins.module_utils._fields import Entry, Problems
-from ansible_collections.lvs.ha_web.plugins.module_utils._nginx.sites import tls_ports
-from ansible_collections.lvs.ha_web.plugins.module_utils._problems import report
-from ansible_collections.lvs.ha_web.plugins.module_utils._topology.declared.fields import names
-from ansible_collections.lvs.ha_web.plugins.module_utils._topology.declared.routers import PREEMPT_DELAYS
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._inventory import plain, untemplated
+
+from ..module_utils._problems import report
+from ._fields import Entry, Problems
+from ._inventory import plain, untemplated
+from ._nginx.sites import tls_ports
+from ._topology.declared.fields import names
+from ._topology.declared.routers import PREEMPT_DELAYS
 
 ROLES = Path(__file__).parents[2] / "roles"
 _NODES = ("directors", "web", "servers", "storage", "monitor")

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 """What PHP applications rely on, from Apache and PHP-FPM with the files that the roles write.
 
-The files are the ones that tests/unit/test_application_conf.py holds the templates against.
+The files are the ones that tests/unit/roles/test_application_conf.py holds the templates against.
 """
 
 from __future__ import annotations

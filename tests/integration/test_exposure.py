@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 """What strangers can reach through nginx, Apache and PHP-FPM, and what the search for .htaccess files says of it.
 
-The files are the ones that tests/unit/test_exposure_conf.py has the roles make of its two inventories.
+The files are the ones that tests/unit/roles/test_exposure_conf.py has the roles make of its two inventories.
 """
 
 from __future__ import annotations

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 """What the roles write for nft, read by nft and its kernel.
 
-The files are the ones that tests/unit/test_firewall_nft.py holds the template against.
+The files are the ones that tests/unit/roles/test_firewall_nft.py holds the template against.
 """
 
 from __future__ import annotations

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 """What the role keepalived writes, read by keepalived itself: not one complaint.
 
-The files are the ones that tests/unit/test_keepalived_conf.py holds the templates against.
+The files are the ones that tests/unit/roles/keepalived/test_keepalived_conf.py holds the templates against.
 """
 
 from __future__ import annotations

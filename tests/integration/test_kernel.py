@@ -25,7 +25,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.model import (
 )
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.refusals import explain
 from hypothesis import HealthCheck, given, settings
-from unit.ipvs_tables import tables
+from unit.support.ipvs_tables import tables
 
 Saved = Callable[[], str]
 Ipvsadm = Callable[..., str]

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 """What the role nginx writes, read by nginx itself; and where it then sends requests.
 
-The files are the ones that tests/unit/test_nginx_conf.py holds the template against.
+The files are the ones that tests/unit/roles/test_nginx_conf.py holds the template against.
 """
 
 from __future__ import annotations

@@ -16,8 +16,8 @@ from lab import playbook
 from lab.bench import site as bench_site
 from lab.cluster import Cluster
 from lab.settings import REPO
-from unit.adopted import ADDRESSES, topology
-from unit.keepalived_conf import render
+from unit.support.adopted import ADDRESSES, topology
+from unit.support.keepalived_conf import render
 
 SAMPLES = """
 import json, pathlib, subprocess, tempfile

@@ -13,9 +13,9 @@ from contextlib import suppress
 from dataclasses import asdict
 from pathlib import Path
 
+from .._atomic_write import replace
 from .._shares.mounts import is_mounted
 from .._users import User, acting_as
-from .._whole_files import replace
 from . import writable
 from .disk import run
 from .model import Application, Move, ReleaseError

@@ -27,7 +27,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from .._whole_files import flush, replace
+from .._atomic_write import flush, replace
 from . import gate, php
 from .disk import remove, run
 from .folders import Folders

@@ -17,7 +17,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from .._whole_files import replace
+from .._atomic_write import replace
 from .disk import exchange, not_shipped, remove, run
 from .model import Application, ReleaseError, is_below
 

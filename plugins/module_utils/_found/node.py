@@ -16,7 +16,7 @@ from collections.abc import Callable, Iterable, Sequence
 
 from ansible.module_utils.basic import AnsibleModule
 
-from .._whole_files import flush, make_folder, replace
+from .._atomic_write import flush, make_folder, replace
 from .model import Entry, Record, Trace, removed, sysctl_path
 
 RECORDS = "/var/lib/ha-web/found"

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._keepalived import Statement, statements
+from .._keepalived.parser import Statement, statements
 
 _FALSE = ("off", "false", "no")
 

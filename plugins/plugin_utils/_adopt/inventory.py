@@ -11,15 +11,15 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._fields import masked
-from ansible_collections.lvs.ha_web.plugins.module_utils._topology.build import build
-from ansible_collections.lvs.ha_web.plugins.module_utils._topology.declared.inventory import Inventory
-from ansible_collections.lvs.ha_web.plugins.module_utils._topology.model import TopologyError
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._adopt import ldirectord
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._adopt.block import Block, lines, top_level
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._adopt.routers import routers, scripts, sync_groups
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._adopt.services import services
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._keepalived import Statement
+from .._fields import masked
+from .._keepalived.parser import Statement
+from .._topology.build import build
+from .._topology.declared.inventory import Inventory
+from .._topology.model import TopologyError
+from . import ldirectord
+from .block import Block, lines, top_level
+from .routers import routers, scripts, sync_groups
+from .services import services
 
 # The role writes them itself, or they are of no use with it.
 _OWN_GLOBALS = (

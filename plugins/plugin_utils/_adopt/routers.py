@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._adopt.block import Block, command, number
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._keepalived import Statement
+from .._keepalived.parser import Statement
+from .block import Block, command, number
 
 _GARP = ("master_delay", "master_repeat", "master_refresh", "master_refresh_repeat", "lower_prio_delay")
 _NOTIFY = {"master": "notify_master", "backup": "notify_backup", "fault": "notify_fault", "stop": "notify_stop"}

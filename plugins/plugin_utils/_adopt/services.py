@@ -9,9 +9,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.model import FLAGS
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._adopt.block import Block, command, number
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._keepalived import Statement
+from ...module_utils._ipvs.model import FLAGS
+from .._keepalived.parser import Statement
+from .block import Block, command, number
 
 _CHECKS = {
     "HTTP_GET": "http",

@@ -12,11 +12,12 @@ from dataclasses import dataclass, field
 from datetime import datetime, timezone
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.plugin_utils import _certificates, _keepalived_table
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._audit import node as nodes
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._audit import table
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._audit.model import Finding, Note
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._audit.routers import Holding, on_servers
+from .. import _certificates
+from .._keepalived import table as _keepalived_table
+from . import node as nodes
+from . import table
+from .model import Finding, Note
+from .routers import Holding, on_servers
 
 CONFIGURATION = "/etc/keepalived/keepalived.conf"
 # Of the JSON.

@@ -26,7 +26,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._audit.model import Finding, Note, counted
+from .model import Finding, Note, counted
 
 Said = dict[str, Any]
 

@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._audit.model import counted
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._audit.node import days
+from .model import counted
+from .node import days
 
 _COLUMNS = ("", "declared = rendered", "rendered = kernel", "services", "role", "holds VIP")
 

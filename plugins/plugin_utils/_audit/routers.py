@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.declaration import canonical
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._audit.model import Finding, Note
+from ...module_utils._ipvs.declaration import canonical
+from .model import Finding, Note
 
 _SEPARATED = (
     "Look whether the directors hear each other: their firewalls must let protocol 112 pass, and their unicast peers"

@@ -8,17 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.model import (
-    HOST_NETMASKS,
-    Destination,
-    DestinationId,
-    Service,
-    ServiceId,
-    Settings,
-    family,
-)
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._audit.model import Finding, Note
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._keepalived_table import Expected, ExpectedTable, Server
+from ...module_utils._ipvs.model import HOST_NETMASKS, Destination, DestinationId, Service, ServiceId, Settings, family
+from .._keepalived.table import Expected, ExpectedTable, Server
+from .model import Finding, Note
 
 Services = dict[ServiceId, Service]
 _CHECK = "Look why in its director's journal (journalctl -u keepalived) and at what the check asks of it."

@@ -21,8 +21,7 @@ from functools import partial
 from pathlib import Path, PurePosixPath
 from typing import IO, NamedTuple, cast
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import ReleaseError
-
+from ...module_utils._application.model import ReleaseError
 from .limits import Tally
 
 DAMAGED = (

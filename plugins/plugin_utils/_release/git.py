@@ -16,12 +16,8 @@ from tempfile import TemporaryFile
 from typing import IO
 from urllib.parse import unquote
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._application.declaration import (
-    TWO_SERVERS,
-    TWO_SERVERS_PROBLEM,
-)
-from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import ReleaseError
-
+from ...module_utils._application.model import ReleaseError
+from .._application.declaration import TWO_SERVERS, TWO_SERVERS_PROBLEM
 from .limits import Tally
 
 _WITH_LOGIN = re.compile(

@@ -8,7 +8,7 @@ from __future__ import annotations
 import shutil
 from pathlib import Path
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import ReleaseError
+from ...module_utils._application.model import ReleaseError
 
 MOST_BYTES = 4 << 30
 MOST_ENTRIES = 250_000

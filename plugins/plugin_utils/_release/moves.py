@@ -11,12 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import (
-    Application,
-    Move,
-    ReleaseError,
-    is_below,
-)
+from ...module_utils._application.model import Application, Move, ReleaseError, is_below
 
 # By application, also one that is no longer declared: what each server has said of it.
 Seen = Mapping[str, Sequence[Mapping[str, Any]]]

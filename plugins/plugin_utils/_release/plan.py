@@ -12,8 +12,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, Move, ReleaseError
-
+from ...module_utils._application.model import Application, Move, ReleaseError
 from .source import pack
 
 # By server, what it has said of one application.

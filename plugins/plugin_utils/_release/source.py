@@ -15,15 +15,9 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import IO, NamedTuple
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._application.declaration import is_git
-from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import (
-    MARK,
-    Application,
-    ReleaseError,
-    is_below,
-)
-from ansible_collections.lvs.ha_web.plugins.module_utils._fields import masked
-
+from ...module_utils._application.model import MARK, Application, ReleaseError, is_below
+from .._application.declaration import is_git
+from .._fields import masked
 from . import archives, git
 from .limits import BLOCK, Tally
 

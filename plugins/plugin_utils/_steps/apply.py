@@ -33,7 +33,7 @@ class Applier:
     """One task's work.
 
     Args:
-        ask: returns the host's answer for each step: module_utils/_answers.py.
+        ask: returns the host's answer for each step: module_utils/_step_state.py.
         do: runs the action of a step.
         check: whether this is check mode.
     """

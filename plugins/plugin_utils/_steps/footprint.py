@@ -10,9 +10,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from fnmatch import fnmatch
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._found.model import trace
-from ansible_collections.lvs.ha_web.plugins.module_utils._found.node import SHARED
-
+from ...module_utils._found.model import trace
+from ...module_utils._found.node import SHARED
 from .model import Step, unit
 
 # Nobody else has files or units of such names. Of all others a copy, or the state, is kept.

@@ -12,7 +12,7 @@ import time
 from pathlib import Path
 from typing import NoReturn
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._whole_files import is_read_only, replace
+from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import is_read_only, replace
 from textfile import metric
 
 EVERY_S = 15.0

@@ -12,10 +12,10 @@ from collections.abc import Callable, Iterator, Mapping
 from functools import cache
 from typing import Any, NamedTuple, NoReturn, Union
 
+from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace_anyway
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.kernel import Kernel, KernelError, Live
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.model import ServiceId, Table
 from ansible_collections.lvs.ha_web.plugins.module_utils._managed_services import is_on
-from ansible_collections.lvs.ha_web.plugins.module_utils._whole_files import replace_anyway
 from textfile import Sample, metric
 
 EVERY_S = 2.0

@@ -15,7 +15,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._whole_files import replace, replace_anyway
+from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace, replace_anyway
 from states import PARTS, Known, Lines, parse, text
 
 EVERY_S = 5.0

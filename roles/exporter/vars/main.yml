@@ -17,7 +17,7 @@ __exporter_steps_of_all:
   - copy: {src: textfile.py, dest: "{{ __exporter_programs }}/textfile.py"}
     restarts: &programs "{{ ['ha-web-disks'] + (__exporter_readers if __exporter_directs else []) }}"
   - copy: {src: "{{ role_path }}/../../plugins/module_utils/{item}", dest: "{{ __exporter_shared }}/{item}"}
-    each: [_whole_files.py]
+    each: [_atomic_write.py]
     restarts: *programs
   - copy: {src: disks.py, dest: "{{ __exporter_programs }}/disks.py"}
     restarts: ha-web-disks

@@ -34,7 +34,7 @@ __monitor_steps:
     - copy: {src: service/ha_web_monitor/, dest: "{{ __monitor_program }}/ha_web_monitor"}
       read_by: ha-web-monitor
     - copy: {src: "{{ role_path }}/../../plugins/module_utils/{item}", dest: "{{ __monitor_shared }}/{item}"}
-      each: [_track_files.py, _whole_files.py]
+      each: [_track_files.py, _atomic_write.py]
       read_by: ha-web-monitor
     - copy:
         content: "{{ __monitor_secret }}\n"

@@ -35,7 +35,7 @@ def run(test: str, scenario: str = "") -> int:
     path = Path(test.partition("::")[0])
     if not test or not (REPO / path).exists():
         raise LabError(
-            f"there is no {path}. Name a test as pytest does: make again TEST=tests/unit/test_lab.py::test_..."
+            f"there is no {path}. Name a test as pytest does: make again TEST=tests/unit/lab/test_lab.py::test_..."
         )
     kind, *below = path.parts
     if kind == "molecule":

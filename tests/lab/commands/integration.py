@@ -37,7 +37,7 @@ def _files(release: str) -> dict[str, Path]:
     """Return what the container gets, by the path it has there."""
     parts = (
         *("galaxy.yml", "meta", "plugins", "pyproject.toml", "roles/eaccelerator/files", "roles/exporter/files"),
-        *("tests/integration", "tests/php", "tests/unit/ipvs_tables.py"),
+        *("tests/integration", "tests/php", "tests/unit/support/ipvs_tables.py"),
         *("tests/lab/__init__.py", "tests/lab/reproduce.py"),
     )
     return {

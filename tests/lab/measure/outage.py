@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._outage import (
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._rehearsal.outage import (
     Latency,
     Reading,
     Sample,

@@ -1,0 +1,169 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""What follows from applications for other roles. Where their variables have an entry of the same name, it goes on.
+
+What is wrong with those variables is passed on as it is, for their roles to tell.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from ...module_utils._application.model import MARK, Application, is_below
+from ...module_utils._users import WEB_USER
+from .._fields import Problems
+from .._php import SHARED_SESSIONS, SOCKET
+from .declaration import VARIABLE, read
+
+Applications = Sequence[Application]
+_SESSIONS_SHARE = {"name": "shared"}
+# Laravel's releases have a link to it in their document root, called storage.
+_LARAVEL_UPLOADS = "storage/app/public"
+
+
+def shares(problems: Problems, declared: Any, value: Any, has_storage: bool, pools: Sequence[Any] = ()) -> Any:
+    """Check ha_web_applications, and return ha_web_shares with what they need.
+
+    ``pools`` are those of PHP that keep their sessions where the applications say.
+    """
+    applications = read(problems, declared)
+    wanted = []
+    for one in applications:
+        missing = [path for path in one.shared if one.name and not _named(value, one.share(path))]
+        if has_storage:
+            wanted += [{"name": one.share(path)} for path in missing]
+        elif missing:
+            problems.add(
+                f'{VARIABLE} "{one.name}"',
+                f"its servers share {', '.join(missing)}, and there is no storage host.",
+                f"Put a host into the group storage, or declare the share {one.share(missing[0])} in ha_web_shares.",
+            )
+    # Where nobody declares shares it is there anyway, and stays.
+    sessions = any(one.sessions or value is None for one in applications)
+    if has_storage and sessions and not _named(value, _SESSIONS_SHARE["name"]):
+        others = any(isinstance(pool, dict) and pool.get("user") not in (None, WEB_USER) for pool in pools)
+        # Other users must get through to their own folders of sessions.
+        mode = {"mode": "0751"} if others and any(one.sessions for one in applications) else {}
+        wanted.insert(0, {**_SESSIONS_SHARE, **mode})
+    return [*(value or []), *wanted] if wanted and isinstance(value or [], list) else value
+
+
+def sites(value: Any, applications: Applications) -> Any:
+    own = [{"name": one.name, "server_names": one.server_names, "root": one.document_root} for one in applications]
+    return _merged(value, own, "default")
+
+
+def virtual_hosts(value: Any, applications: Applications) -> Any:
+    own = [
+        {
+            "name": one.name,
+            "server_names": one.server_names,
+            "document_root": one.document_root,
+            "front_controller": one.front_controller,
+            "raw": _directives(one),
+        }
+        for one in applications
+    ]
+    return _merged(value, own, "site")
+
+
+def stored(value: Sequence[str], applications: Applications) -> list[str]:
+    """Folders on shared storage, also by their paths through a release."""
+    return [*value, *(folder for one in applications for folder in _in_release(one, one.shared))]
+
+
+def local(value: Sequence[str], applications: Applications) -> list[str]:
+    """Folders that applications write to on each server, also by their paths through a release."""
+    found = list(value)
+    for one in applications:
+        found += [*_in_release(one, one.local), *(one.links[path] for path in one.local)]
+    return found
+
+
+def written(value: Sequence[str], applications: Applications) -> list[str]:
+    """Both kinds."""
+    return local(stored(value, applications), applications)
+
+
+def names(value: Sequence[str], applications: Applications) -> list[str]:
+    return [*value, *(one.name for one in applications)]
+
+
+def extensions(value: Any, applications: Applications) -> Any:
+    return [*value, *(name for one in applications for name in one.extensions)] if isinstance(value, list) else value
+
+
+def session_store(mounts: Sequence[str], applications: Applications) -> str:
+    wanted = any(one.sessions for one in applications)
+    return "shared" if wanted and any(is_below(SHARED_SESSIONS, path) for path in mounts) else "files"
+
+
+def placed(one: Application, hosts: Any, pools: Any, mounts: Mapping[str, str]) -> Application:
+    """Return it with who runs it, and where its shares are; ``mounts`` has these by their names."""
+    host = _named(hosts, one.name)
+    name = host.get("php_pool", "www")
+    pool = _named(pools, name)
+    user = pool.get("user") or WEB_USER
+    return replace(
+        one,
+        server_names=host.get("server_names") or one.server_names,
+        front_controller=host.get("front_controller") or one.front_controller,
+        indexes=host.get("directory_index") or ["index.php", "index.html"],
+        user=user,
+        group=pool.get("group") or user,
+        socket=host.get("php_socket") or pool.get("socket") or (SOCKET.format(name=name) if name else ""),
+        env={key: str(value) for owner in (pool, host) for key, value in (owner.get("env") or {}).items()},
+        mounts={path: mounts[one.share(path)] for path in one.shared},
+    )
+
+
+def _in_release(one: Application, paths: Sequence[str]) -> list[str]:
+    found = [f"{one.current}/{path}" for path in paths]
+    if one.public and any(is_below(_LARAVEL_UPLOADS, path) for path in paths):
+        found.append(f"{one.document_root}/storage")
+    return found
+
+
+def _directives(one: Application) -> list[str]:
+    real = f"%{{file:{one.current}/{MARK}}}"
+    held = "|".join(re.escape(path.rstrip("/")) for path in one.hold)
+    waiting = [
+        "# To open this file makes a request wait while a release changes the database.",
+        f"ProxyFCGISetEnvIf \"%{{REQUEST_URI}} =~ m#^({held})(/|$)# && %{{REQUEST_URI}} != '/health'"
+        f" && -e '{one.gate}' && -z file('{one.gate}')\" HA_WEB_GATE open",
+    ]
+    return [
+        *(waiting if one.hold else []),
+        "# PHP is given the release itself: it would remember where the link has led, and mix two of them.",
+        *(
+            f'ProxyFCGISetEnvIf "reqenv(\'{name}\') =~ m#^(.*?){re.escape(one.current)}(.*)#" {name} "$1{real}$2"'
+            for name in ("SCRIPT_FILENAME", "DOCUMENT_ROOT")
+        ),
+    ]
+
+
+def _named(value: Any, name: str) -> dict[str, Any]:
+    listed = value if isinstance(value, list) else []
+    return next((one for one in listed if isinstance(one, dict) and one.get("name") == name), {})
+
+
+def _merged(value: Any, own: Sequence[Mapping[str, Any]], usual: str) -> Any:
+    """Who answers to all names comes first, and takes the place of the role's ``usual`` entry."""
+    if not isinstance(value, list):
+        return value
+    found = list(value)
+    for one in own:
+        given = _named(found, one["name"])
+        entry = {**{key: setting for key, setting in one.items() if setting}, **given}
+        if isinstance(given.get("raw"), list):
+            entry["raw"] = [*one.get("raw", ()), *given["raw"]]
+        if not entry.get("server_names"):
+            found = [entry, *(other for other in found if other not in (given, {"name": usual}))]
+        elif given:
+            found[found.index(given)] = entry
+        else:
+            found.append(entry)
+    return found

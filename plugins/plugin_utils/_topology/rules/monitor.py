@@ -1,0 +1,62 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Rules of the Graphic Monitor: management addresses, and the ports of its page and figures."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ....module_utils._problems import Problem
+from ..declared.carriers import Carriers, bare
+from ..declared.declaration import DEFAULT_MONITOR_PORT, Declaration
+from ..declared.fields import names
+from ..model import NODE_PORT, WEB_PORTS
+from .findings import free_port, shared_values
+
+_FIGURES = {NODE_PORT: "the node exporter", **{port: f"the figures of {name}" for name, port in WEB_PORTS.items()}}
+
+
+def management_addresses_differ(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+    held = [(name, address) for name, address in declared.management.items() if address]
+    remedy = "Give each host its own ha_web_management_address."
+    for address, holders in shared_values(held):
+        yield Problem(names(holders), f"have the same ha_web_management_address {address}.", remedy)
+    vips = {address for service in declared.services for address in service.addresses()}
+    vips |= {bare(vip) for router in declared.routers for vip in router.vips}
+    for name, address in held:
+        others = [other for other in declared.addresses if other != name and address in declared.addresses_of(other)]
+        if others:
+            yield Problem(name, f"ha_web_management_address {address} is the address of {others[0]}.", remedy)
+        elif address in vips:
+            yield Problem(
+                name,
+                f"ha_web_management_address {address} is a VIP, which moves between the directors.",
+                "Write an address that the host always has.",
+            )
+
+
+def monitor_has_a_port_of_its_own(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+    if not declared.monitored:
+        return
+    port, item = declared.monitor_port, "ha_web_monitor_port"
+    remedy = f"Choose a free one, such as {free_port(declared, DEFAULT_MONITOR_PORT)}, or set ha_web_monitor: false."
+    if port in _FIGURES:
+        yield Problem(item, f"{port} is the port of {_FIGURES[port]}.", remedy)
+    if port == declared.eaccelerator_port:
+        yield Problem(item, f"{port} is ha_web_eaccelerator_port.", remedy)
+    for service in declared.services:
+        if port in service.ports and service.protocol == "tcp" and service.addresses():
+            yield Problem(item, f"{port} is a port of {service.item}, on the VIPs too.", remedy)
+
+
+def figures_have_ports_of_their_own(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+    """On web servers, where a service or the control page may listen at every address."""
+    if not declared.monitored:
+        return
+    remedy = "Choose another, or set ha_web_monitor: false."
+    for port, what in _FIGURES.items():
+        if port == declared.eaccelerator_port:
+            yield Problem("ha_web_eaccelerator_port", f"{port} is the port of {what}.", remedy)
+        for service in declared.services:
+            if port in service.ports and service.protocol == "tcp":
+                yield Problem(service.item, f"port {port} is that of {what} on web servers.", remedy)

@@ -1,0 +1,167 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""What roles work out for one host."""
+
+from __future__ import annotations
+
+from base64 import b64encode
+
+import pytest
+from ansible_collections.lvs.ha_web.plugins.filter import exporter, ipvsadm, keepalived, monitor, php, realserver
+from ansible_collections.lvs.ha_web.plugins.filter.namesakes import namesakes
+from ansible_collections.lvs.ha_web.plugins.modules import nfs_info
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
+from unit.support.certificates import KEY_TEXT, certificate
+from unit.support.topology_inventories import VIP, long, service, short
+
+SHORT = build(short(ha_web_vrid=51)).as_dict()
+NAT = build(long(service(forwarding="nat"), ha_web_nat_gateway="192.0.2.1")).as_dict()
+TUNNEL = build(long(service(forwarding="tun"))).as_dict()
+
+
+@pytest.mark.parametrize(("host", "preempt", "own"), [("lvs1", True, [VIP]), ("lvs1", False, []), ("lvs2", True, [])])
+def test_vips_that_a_director_takes_back(host, preempt, own):
+    found = keepalived.director(SHORT, host, preempt)
+    assert (found["own_vips"], found["preempts"], found["vips"]) == (own, preempt, [VIP])
+
+
+def test_where_it_speaks_and_who_follows():
+    assert keepalived.vrrp_places(SHORT, "lvs1", "eth0") == {"interfaces": ["eth0"], "ids": ["eth0 51"]}
+    assert keepalived.successors(SHORT, ["lvs2", "lvs1"]) == [{"director": "lvs1", "vips": [VIP]}]
+
+
+@pytest.mark.parametrize(("interface", "held"), [("eth0", [VIP]), ("lo", [])])
+def test_a_vip_on_the_loopback_is_not_held(interface, held):
+    assert keepalived.vips_held(f"2: eth0 inet 192.0.2.10/24\n1: {interface}    inet {VIP}/32 scope", SHORT) == held
+
+
+@pytest.mark.parametrize(
+    ("other", "ready"),
+    [
+        ({"rc": 0, "stdout_lines": ["-t a", "-t b"]}, ["lvs2"]),
+        ({"rc": 0, "stdout_lines": ["-t b"]}, []),
+        ({"rc": 0, "stdout_lines": ["standby", "-t a"]}, []),
+        ({"rc": 3, "stdout_lines": []}, []),
+        ({"unreachable": True}, []),
+    ],
+)
+def test_who_could_take_the_vips(other, ready):
+    looks = [{"item": "lvs1", "rc": 0, "stdout_lines": ["standby", "-t a"]}, {"item": "lvs2", **other}]
+    assert keepalived.readiness(looks, "lvs1", ["lvs2"]) == {"runs": True, "served": ["-t a"], "ready": ready}
+
+
+@pytest.mark.parametrize(
+    ("source", "vrid", "taken"), [("192.0.2.77", 51, True), ("192.0.2.77", 52, False), ("192.0.2.12", 51, False)]
+)
+def test_a_stranger_with_our_vrid(source, vrid, taken):
+    heard = [{"skipped": True}, {"speakers": [{"family": "ipv4", "vrid": vrid, "source": source, "addresses": ["a"]}]}]
+    assert (f"by {source}, which is none of our" in keepalived.vrid_errors(heard, SHORT, "lvs1")) is taken
+
+
+def test_hosts_by_address_and_by_host_name():
+    hosts = {"a": {"ansible_host": "192.0.2.1"}, "b": {"ha_web_address": "192.0.2.2"}, "192.0.2.3": {}}
+    leaving = [{"destinations": [{"address": "192.0.2.2"}, {"address": "192.0.2.3"}]}]
+    assert keepalived.hosts_of(leaving, hosts, {"web": ["a", "192.0.2.3"], "retired": ["b"]}) == ["192.0.2.3", "b"]
+    same = {"ansible_facts": {"nodename": "debian"}}
+    assert namesakes({"a": same, "b": same, "off": {}}, "a", ["a", "b", "off"]) == ["b"]
+
+
+def test_modules_of_the_kernel():
+    services = [{}, {"scheduler": "wlc"}, {"scheduler": "rr", "persistence_engine": "sip"}]
+    assert ipvsadm.ipvs_modules(services) == ["ip_vs", "ip_vs_wlc", "ip_vs_rr", "ip_vs_pe_sip"]
+
+
+def test_only_nat_makes_a_director_a_router():
+    host = {"static": False, "interface": "bond0.7"}
+    assert ipvsadm.ipvs_forwarding(SHORT["virtual_services"], host) == {}
+    assert ipvsadm.ipvs_forwarding([], {"static": True}) == {"net.ipv4.ip_forward": 1}
+    assert ipvsadm.ipvs_forwarding(NAT["virtual_services"], host) == {
+        "net.ipv4.ip_forward": 1,
+        "net.ipv4.conf.all.send_redirects": 0,
+        "net.ipv4.conf.bond0/7.send_redirects": 0,
+    }
+
+
+@pytest.mark.parametrize(
+    ("topology", "unit", "headers"),
+    [
+        (SHORT, f"vip@{VIP}", 40),
+        (NAT, "nat@1101_192.0.2.21_6_443_192.0.2.1", 40),
+        (TUNNEL, f"tunnel@tunl0_{VIP}_0", 60),
+    ],
+)
+def test_units_of_a_real_server(topology, unit, headers):
+    needs = realserver.realserver_needs(topology["nodes"]["web1"], topology, "1100")
+    assert (needs["units"][-1], needs["headers"]["ipv4"]) == (f"ha-web-{unit}.service", headers)
+
+
+def test_parameters_by_interface_and_family():
+    assert realserver.realserver_arp("bond0.7")["net.ipv4.conf.bond0/7.arp_ignore"] == 1
+    assert monitor.nonlocal_bind(["2001:db8::1"]) == {"net.ipv6.ip_nonlocal_bind": 1}
+
+
+def test_exporters_of_a_web_server():
+    wishes = {"address": "2001:db8::1", "groups": ["web"], "release": "12", "collectors": [], "figures": "/f"}
+    node, nginx = exporter.exporter_daemons({**wishes, "nginx_status": "unix:/s", "apache_status": "0"})
+    assert "--collector.filesystem" in node["arguments"] and "--collector.ipvs" not in node["arguments"]
+    assert nginx["arguments"] == ["--web.listen-address=[2001:db8::1]:9113", "--nginx.scrape-uri=unix:/s:/status"]
+    assert exporter.exporter_askers(SHORT["nodes"]["web1"]) == ["192.0.2.11", "192.0.2.12", "192.0.2.21"]
+
+
+def slurped(text):
+    return {"item": "lvs1", "content": b64encode(text.encode()).decode()}
+
+
+def test_credentials_that_any_host_has_are_kept():
+    kept = monitor.monitor_credentials([{"unreachable": True}, slurped("a" * 64 + "\n"), slurped("# x\nadmin:$6$h\n")])
+    assert kept == {"secret": "a" * 64, "hash": "$6$h", "password": ""}
+    assert monitor.monitor_accounts([], kept) == {"passwords": {}, "hashes": {"admin": "$6$h"}}
+    assert monitor.monitor_accounts([{"name": "o", "password": "p"}], kept) == {"passwords": {"o": "p"}, "hashes": {}}
+
+
+def test_new_credentials():
+    new, other = monitor.monitor_credentials([slurped("short")]), monitor.monitor_credentials([])
+    assert (len(new["secret"]), len(new["password"])) == (64, 24)
+    assert new["secret"] != other["secret"] and new["password"] != other["password"]
+
+
+def test_peers_see_no_key_and_trust_no_authority():
+    own = certificate("monitor.example.org")
+    key, shown = monitor.monitor_given(own, KEY_TEXT)
+    assert "PRIVATE KEY" in key["content"] and shown == {"file": "certificate.pem", "content": own}
+    hosts = [slurped(own + certificate("authority.example.org")), {"item": "off"}]
+    assert monitor.monitor_trusted(hosts) == [{"file": "lvs1.pem", "content": own}]
+
+
+def test_what_follows_for_php():
+    packages = php.php_packages(["cli", "php-pear"], "8.2", "redis", True)
+    assert packages == ["php8.2-cli", "php8.2-fpm", "php8.2-opcache", "php-pear", "php8.2-redis", "msmtp"]
+    settings = php.php_cluster_settings({"upload_size": "9m", "request_time": None, "mail_relay": "[2001:db8::1]"})
+    assert " --host=2001:db8::1 --port=25 " in settings.pop("sendmail_path")
+    assert settings == {"upload_max_filesize": "9m", "post_max_size": "9m"}
+
+
+@pytest.mark.parametrize(
+    ("fstab", "version3"), [("s:/a /a nfs rw,nfsvers=3 0 0", True), ("#s:/a /a nfs vers=3", False)]
+)
+def test_what_a_host_has_of_nfs(tmp_path, fstab, version3):
+    export = "# a, /etc/systemd/system\n/systemd/system \\\n    192.0.2.21(rw) \\\n    2001:db8::1(rw)"
+    files = {
+        "fstab": fstab,
+        "exports": "# /example\n\n /theirs *(ro)\n",
+        "exports.d/own.exports": f"{export}\n\n# gone, /etc/gone\n/gone \\\n    192.0.2.21(rw)\n",
+        "systemd/system/a.mount": "# ours\nWhat=s:/a\n",
+        "systemd/system/b.mount": "",
+    }
+    for name, text in files.items():
+        (tmp_path / "etc" / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / "etc" / name).write_text(text)
+    assert nfs_info.read(tmp_path, tmp_path / "etc/exports.d/own.exports", "# ours") == {
+        "version3": version3,
+        "exports": True,
+        "clients": ["192.0.2.21", "2001:db8::1"],
+        "foreign": ["/theirs *(ro)"],
+        "units": ["a.mount"],
+        "sources": ["s:/a"],
+        "exported": [{"name": "a", "root": "/etc", "path": "/systemd/system", "text": export}],
+    }

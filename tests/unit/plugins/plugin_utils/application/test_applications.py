@@ -1,0 +1,117 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""What is declared of applications, and what follows from it for other roles."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+import pytest
+from ansible_collections.lvs.ha_web.plugins.filter.application import (
+    applications,
+    release_moment,
+    release_problems,
+    with_applications,
+)
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._application import declaration, derived
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._fields import Problems
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
+from lab.settings import REPO
+from unit.support.topology_inventories import report_of, short
+
+SHOP = {"name": "shop", "source": "shop.zip"}
+BLOG = {"name": "blog", "kind": "WordPress", "source": "blog/", "server_names": "blog.example.org"}
+
+
+@pytest.mark.parametrize(
+    ("keys", "words"),
+    [
+        ({"source": None}, "no source"),
+        ({"source": "https://example.org/latest.tar.gz"}, "Download it"),
+        ({"name": ".."}, "Begin it with a letter"),
+        ({"server_name": "a"}, "Did you mean server_names?"),
+        ({"server_names": ["http://a"]}, "is not a host name"),
+        ({"kind": "drupal"}, "Use one of: php, wordpress"),
+        ({"ref": 1.10}, "in quotes"),
+        ({"local": ["../x"]}, "is not a path inside a release"),
+        ({"public": "/var/www"}, "is not a path inside a release"),
+        ({"local": ["var", "var/log"]}, "var/log lies in var"),
+        ({"local": "web", "public": "web/"}, "holds the document root"),
+        ({"shared": "uploads"}, "there is no storage host"),
+        ({"files": {"config.php": "files/config.php"}}, "Write its content, not its path"),
+        ({"files": {".env": {"A": 1}}}, "is not text"),
+        ({"once": ["php", "migrate"]}, "one string"),
+        ({"keep": 1}, "from 2 to 100"),
+    ],
+)
+def test_what_is_wrong_is_told_with_the_topology(keys: dict[str, Any], words: str) -> None:
+    said = report_of(short(ha_web_applications=[{**SHOP, **keys}]))
+    assert said.startswith("1 error")
+    assert words in said
+
+
+def test_two_need_names_of_their_own() -> None:
+    named = {**SHOP, "name": "b", "server_names": ["b.example"]}
+    assert not report_of(short(ha_web_applications=[SHOP, named]))
+    assert "stands above" in report_of(short(ha_web_applications=[SHOP, SHOP]))
+    assert "answers to all names" in report_of(short(ha_web_applications=[SHOP, {**SHOP, "name": "b"}]))
+    assert "has the server name" in report_of(short(ha_web_applications=[named, {**named, "name": "c"}]))
+
+
+@pytest.mark.parametrize("what", ["sites", "virtual_hosts", "extensions", "stored", "written"])
+def test_without_any_nothing_changes(what: str) -> None:
+    assert with_applications([{"name": "default"}], what, []) == [{"name": "default"}]
+
+
+def test_who_has_no_names_takes_the_place_of_the_default() -> None:
+    for declared, names in (([BLOG], ["default", "blog"]), ([BLOG, SHOP], ["shop", "blog"])):
+        assert [one["name"] for one in with_applications([{"name": "default"}], "sites", declared)] == names
+
+
+def test_variables_of_roles_go_on() -> None:
+    hosts = [{"name": "blog", "php_pool": "own", "raw": ["LogLevel info"]}]
+    (host,) = with_applications(hosts, "virtual_hosts", [BLOG])
+    assert (host["php_pool"], host["document_root"]) == ("own", "/srv/applications/blog/current")
+    assert host["raw"][-1] == "LogLevel info" != host["raw"][0]
+    shares = [{"name": "blog-wp-content-uploads", "mount": "/srv/up"}]
+    one = json.loads(applications([BLOG], hosts, [{"name": "own", "user": "ed", "env": {"A": 1}}], shares))["blog"]
+    assert (one["group"], one["socket"], one["env"]) == ("ed", "/run/php/ha-web-own.sock", {"A": "1"})
+    assert one["mounts"] == {"wp-content/uploads": "/srv/up"}
+
+
+def test_shares_and_sessions() -> None:
+    uploads = {"name": "blog-wp-content-uploads"}
+    assert derived.shares(Problems(), None, None, True) is None
+    assert derived.shares(Problems(), [BLOG], None, True) == [{"name": "shared"}, uploads]
+    assert derived.shares(Problems(), [BLOG], [{**uploads, "mode": "0755"}], True) == [{**uploads, "mode": "0755"}]
+    assert derived.shares(Problems(), [SHOP], [], True) == [{"name": "shared"}]
+    assert with_applications(["/srv/ha-web/shared"], "session_store", [SHOP]) == "shared"
+    assert with_applications(["/srv/ha-web/shared"], "session_store", [BLOG]) == "files"
+    assert with_applications([], "session_store", [SHOP]) == "files"
+
+
+@pytest.mark.parametrize(
+    ("more", "mode"),
+    [({}, "0751"), ({"php_sessions": {"store": "files"}}, "0750"), ({"php_pools": [{"name": "www"}]}, "0750")],
+)
+def test_pool_of_another_user_can_enter_the_share_of_sessions(more: dict[str, Any], mode: str) -> None:
+    variables = {"ha_web_applications": [SHOP], "php_pools": [{"name": "www", "user": "ed"}], **more}
+    assert [
+        one.mode for one in build(short(storage={"store1": "192.0.2.31"}, **variables)).nodes["store1"].exports
+    ] == [mode]
+
+
+def test_the_same_problem_is_told_once() -> None:
+    results = [{"host": "a", "msg": "full"}, {"host": "b"}, {"host": "c", "msg": "full"}]
+    assert release_problems(results) == "On a, c: full"
+
+
+def test_the_moment_leaves_time_to_tell_all_servers() -> None:
+    held = [{"began": 10, "ended": 12}, {"began": 12, "ended": 14}]
+    assert release_moment(held, {"ended": 30}) == {"at": 37, "lead": 7}
+
+
+def test_the_manual_has_every_key() -> None:
+    page = (REPO / "docs/applications.md").read_text()
+    assert [key for key in declaration.KEYS if f"\n| `{key}` |" not in page] == []

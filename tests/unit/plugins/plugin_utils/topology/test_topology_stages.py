@@ -1,0 +1,57 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""How _topology is built: imports go one way, and a setting is described in one place."""
+
+from __future__ import annotations
+
+import ast
+from dataclasses import Field, fields
+from importlib.util import resolve_name
+from pathlib import Path
+from typing import Any
+
+import pytest
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology import model
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
+from unit.support.topology_inventories import long, report_of, service
+
+FOLDER = Path(model.__file__).parent
+MAY_IMPORT = {
+    # It goes to nodes, which shall not be sent the rest.
+    "control": set(),
+    "model": set(),
+    "declared": {"declared", "model"},
+    "rules": {"rules", "declared", "model"},
+    "derived": {"derived", "declared", "model", "control"},
+    "clusters": {"declared", "model"},
+    "build": {"clusters", "declared", "rules", "derived", "model"},
+}
+
+
+def imported(file: Path) -> set[str]:
+    """The files and folders of _topology from which a file imports."""
+    package = ".".join(("module_utils", "_topology", *file.parent.parts))
+    names = []
+    for node in ast.walk(ast.parse((FOLDER / file).read_text())):
+        if isinstance(node, ast.Import):
+            names += [one.name for one in node.names]
+        elif isinstance(node, ast.ImportFrom):
+            source = resolve_name("." * node.level + (node.module or ""), package)
+            names += [f"{source}.{one.name}" for one in node.names]
+    return {name.partition("._topology.")[2].partition(".")[0] for name in names} - {""}
+
+
+def test_imports_go_one_way() -> None:
+    found: dict[str, set[str]] = {}
+    for path in FOLDER.rglob("[!_]*.py"):
+        file = path.relative_to(FOLDER)
+        found.setdefault(file.with_suffix("").parts[0], set()).update(imported(file))
+    assert found == MAY_IMPORT
+
+
+@pytest.mark.parametrize(
+    "key", [one for one in fields(model.ServiceSettings) if one.metadata], ids=lambda one: one.name
+)
+def test_a_setting_of_the_record_is_known_checked_and_passed_on(key: Field[Any]) -> None:
+    assert getattr(build(long(service())).virtual_services[0], key.name) == key.metadata["default"]
+    assert f'{key.name} "nonsense"' in report_of(long(service(**{key.name: "nonsense"})))

@@ -1,0 +1,90 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""From what exporters say, through the service and the rules, to the names and labels that users route by."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+import yaml
+from ha_web_monitor.alerts import exposition
+from unit.roles.monitor.prometheus.test_prometheus import RULES, TESTS, run
+from unit.roles.monitor.service.cluster import NOW, VIP, configuration, well
+from unit.roles.monitor.service.test_monitor_state import FOUND
+
+LVS1, LVS2, WEB1, WEB2, STORE1 = (
+    f"node={name} job=node instance=10.0.0.{number}:9100"
+    for name, number in {"lvs1": 11, "lvs2": 12, "web1": 21, "web2": 22, "store1": 31}.items()
+)
+ADDRESS = f"router=main vip={VIP}"
+# Of situations in FOUND, where the service has a quorum of 2: all alerts, each with its severity and its labels.
+ALERTS = {
+    "all is well": [],
+    "standby": [],
+    "both masters": ["TwoMasters critical router=main", f"VipTwice critical {ADDRESS}"],
+    "nobody is master": ["NoMaster critical router=main", f"VipNowhere critical {ADDRESS}"],
+    "killed keepalived leaves the VIP": [
+        f"VipTwice critical {ADDRESS}",
+        f"VipWithoutMaster critical {LVS1} {ADDRESS} interface=eth0",
+        f"KeepalivedDown critical {LVS1} part=vrrp",
+        f"KeepalivedDown critical {LVS1} part=checkers",
+    ],
+    "fault": [f"RouterFault critical {LVS1} router=main state=fault"],
+    "tables differ": [f"TablesDiffer critical service=web endpoint={VIP}:80/tcp server=web1 address=10.0.0.21:80"],
+    "stale notify file of the master": [f"Stale warning {LVS1} unit=ha-web-notify"],
+    "stale table": [f"Stale warning {LVS2} unit=ha-web-ipvs-reader"],
+    "server down for the backup": ["ServerDown warning service=web server=web2"],
+    "last server": ["LastServer warning service=web", "BelowQuorum critical service=web"],
+    "all drained": ["NoServer critical service=web"],
+    "storage gone": [f"StorageGone critical {WEB2} path=/srv/www"],
+    "director silent": [f"NodeDown critical {LVS2}"],
+    "director dead": [f"NodeDown critical {LVS2}"],
+    "exporter of the master dead": [f"NodeDown critical {LVS1}"],
+    "web node dead": [f"NodeDown critical {WEB1}"],
+    "storage silent": [f"NodeDown critical {STORE1}"],
+    "nginx exporter dead": ["ExporterDown warning node=web1 job=nginx instance=10.0.0.21:9113"],
+    "/var/log full": [f"DiskFull warning {WEB1} path=/var/log"],
+    "read-only": [f"ReadOnly critical {WEB1} path=/var"],
+    "clocks that differ": [f"ClockWrong warning {LVS2}"],
+    "certificate ends": [f"CertificateExpires warning {WEB1} path=/c.pem"],
+    "certificate ended": [
+        f"CertificateExpires warning {WEB1} path=/c.pem",
+        f"CertificateEnded critical {WEB1} path=/c.pem",
+    ],
+}
+
+
+def sample(alert: str) -> dict[str, object]:
+    name, severity, labels = alert.split(" ", 2)
+    quoted = re.sub(r"=(\S+)", r'="\1",', f"alertname=HaWeb{name} severity={severity} {labels}")
+    return {"labels": f"{{{quoted}}}", "value": 1}
+
+
+@pytest.mark.parametrize("name", ALERTS)
+def test_what_fires(tmp_path: Path, name: str) -> None:
+    cluster = configuration(tmp_path)
+    cluster = replace(cluster, services=(replace(cluster.services[0], quorum=2),))
+    lines = exposition(cluster, {**well(), **FOUND[name][0]}, NOW).decode().splitlines()
+    series = [line.removesuffix(" 1.0") for line in lines if not line.startswith("#")]
+    firing = 'sum without (alertstate, code) (ALERTS{alertstate="firing"})'
+    test = {
+        "interval": "10s",
+        "input_series": [{"series": one, "values": "1x3"} for one in (*series, 'up{node="web1", job="nginx"}')],
+        "promql_expr_test": [
+            {"expr": firing, "eval_time": "10s"},
+            {"expr": firing, "eval_time": "30s", "exp_samples": [sample(one) for one in ALERTS[name]]},
+        ],
+    }
+    file = tmp_path / "test.yml"
+    file.write_text(yaml.safe_dump({"rule_files": [str(RULES)], "evaluation_interval": "5s", "tests": [test]}))
+    run("test", "rules", file)
+
+
+def test_each_alert_is_seen_to_fire_and_is_in_the_manual() -> None:
+    names = set(re.findall(r"alert: (\w+)", RULES.read_text()))
+    here = {f"HaWeb{one.split()[0]}" for alerts in ALERTS.values() for one in alerts}
+    assert names == here | set(re.findall(r'alertname="(\w+)"', TESTS.read_text()))
+    assert names == set(re.findall(r"HaWeb\w+", (RULES.parents[3] / "docs/monitor.md").read_text()))

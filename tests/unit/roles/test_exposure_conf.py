@@ -1,0 +1,203 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""What strangers can reach: the files of an inventory with applications, and what the roles refuse or warn of.
+
+tests/integration/test_exposure.py runs nginx, Apache and PHP-FPM on those files. After a change write them again and
+look at the difference: HA_WEB_WRITE_EXAMPLES=1 pytest tests/unit/roles/test_exposure_conf.py
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+import sys
+from pathlib import Path
+from typing import Any
+
+import pytest
+from ansible_collections.lvs.ha_web.plugins.filter.apache_configuration import apache_configuration
+from ansible_collections.lvs.ha_web.plugins.filter.nginx_errors import nginx_errors
+from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.advice import Site
+from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.denials import denials
+from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.search import Found
+from unit.support.nginx_examples import TLS
+
+TESTS = Path(__file__).resolve().parents[2]
+PASSWORD = ['auth_basic "Staging";', "auth_basic_user_file /dev/null;"]
+CERTIFICATE = ["ssl_client_certificate /etc/ssl/example.crt;", "ssl_verify_client optional;"]
+# Each keeps everybody out, by the name of its site.
+NGINX_RAW = {
+    "password": PASSWORD,
+    "deny": ["satisfy any;", "deny all;", *PASSWORD],
+    "request": ["auth_request /auth;", "location = /auth { return 403; }"],
+    "return": ["return 503;", "error_page 502 503 =200 /index.html;"],
+    "rewrite": ["rewrite ^ https://example.test permanent;"],
+    "limit": ["limit_req zone=all;", "deny all;", "proxy_set_header Host '/';"],
+    "certificate": [*CERTIFICATE, "if ($ssl_client_verify != SUCCESS) { return 403; }"],
+}
+APACHE_RAW = {
+    "password": ["<Location />", "AuthType Basic", "AuthName x", "Require valid-user", "Deny from all", "</Location>"],
+    "deny": ['<If "true">', "Require all denied", "</If>"],
+    "return": ["Redirect / https://example.test/"],
+    "rewrite": ["RewriteEngine On", "RewriteRule ^ /srv/exposure/plain/index.html"],
+}
+
+
+def application(name: str, **keys: Any) -> dict[str, Any]:
+    return {"name": name, "source": "x.tar", "server_names": [f"{name}.test"], **keys}
+
+
+def checked_over_tls(host: str = "") -> dict[str, Any]:
+    check = {"type": "https", "port": 0, "virtual_host": "", "urls": [{"virtual_host": ""}]}
+    server = {"name": "web1", "port": 443, "checks": [], "virtual_host": ""}
+    return {"virtual_services": [{"real_servers": [server], "checks": [check], "virtual_host": host}]}
+
+
+SHOP = {"public": "public", "front_controller": "/index.php", "shared": ["storage"], "local": ["public/cache", "var"]}
+WIKI = {"shared": ["images"], "local": ["data"]}
+INVENTORY = {
+    "ha_web_topology": {"nodes": {"web1": {"listeners": [], "mounts": [{"path": "/srv/exposure/share"}]}}},
+    "ha_web_applications": [
+        application("shop", **SHOP),
+        application("wiki", **WIKI, once="true"),
+        application("closed", **WIKI),
+        application("trusted", **SHOP),
+    ],
+    "ha_web_document_root": "/srv/exposure/plain",
+    "apache_virtual_hosts": [
+        {"name": "site"},
+        {"name": "shop", "aliases": {"/var": "/srv/applications/shop/local/var", "/other": "/srv/exposure/other"}},
+        {"name": "closed", "access": [{"path": "/conf"}, {"path": "/linked/private"}]},
+        {"name": "trusted", "no_php": []},
+        {"name": "limit", "server_names": ["limit.test"], "access": [{"path": "/shut"}]},
+        *({"name": name, "server_names": [f"{name}.test"], "raw": raw} for name, raw in APACHE_RAW.items()),
+    ],
+    "nginx_health_pool": "apache",
+    "nginx_unhealthy_files": ["/srv/exposure/unhealthy"],
+    "nginx_raw": ["limit_req_zone $server_name zone=all:1m rate=1r/m;"],
+    "nginx_sites": [
+        {"name": f"raw-{name}", "server_names": [f"{name}.test"], "tls": TLS, "redirect": False, "raw": raw}
+        for name, raw in NGINX_RAW.items()
+    ],
+}
+# It has nginx leave all files of all sites to Apache.
+OVERRIDING = {
+    **{key: INVENTORY[key] for key in ("ha_web_topology", "ha_web_document_root")},
+    "ha_web_applications": [application("shop", **SHOP), application("wiki", **WIKI, once="true")],
+    "apache_allow_override": "All",
+    "nginx_raw": PASSWORD,
+    "nginx_sites": [{"name": "default"}, *({"name": name, "raw": ["auth_basic off;"]} for name in ("shop", "wiki"))],
+}
+VERIFYING = {"name": "api", "server_names": ["api.test"], "tls": TLS, "raw": ["ssl_verify_client on;"]}
+
+
+@pytest.fixture(scope="module")
+def made() -> dict[str, dict[str, str]]:
+    inventories = {
+        "exposure": INVENTORY,
+        "overriding": OVERRIDING,
+        "verifying": {"ha_web_topology": checked_over_tls("api.test"), "nginx_sites": [VERIFYING]},
+    }
+    command, asked = [sys.executable, "-m", "unit.support.web_server_files"], json.dumps(list(inventories.values()))
+    done = subprocess.run(command, cwd=TESTS, input=asked, stdout=subprocess.PIPE, text=True, check=True)
+    return dict(zip(inventories, json.loads(done.stdout)))
+
+
+@pytest.mark.parametrize("name", ["apache2.conf", "nginx.conf", "search.json"])
+@pytest.mark.parametrize("inventory", ["exposure", "overriding"])
+def test_file(made: dict[str, dict[str, str]], inventory: str, name: str) -> None:
+    file = TESTS / f"integration/application/{inventory}-{name}"
+    if "HA_WEB_WRITE_EXAMPLES" in os.environ:
+        file.write_text(made[inventory][name])
+    assert made[inventory][name] == file.read_text()
+
+
+def test_role_knows_the_checks_of_its_host(made: dict[str, dict[str, str]]) -> None:
+    assert 'ssl_verify_client on refuses the health checks of the site "api".' in made["verifying"]["errors"]
+
+
+@pytest.mark.parametrize(
+    ("host", "raw", "of_all", "refused"),
+    [
+        ("api.test", ["ssl_verify_client on;"], [], True),
+        ("API.wild.test", ["ssl_reject_handshake on;"], [], True),
+        ("", ["ssl_verify_client on;"], [], False),
+        ("", [], ["ssl_verify_client on;"], True),
+        ("api.test", ["ssl_verify_client off;"], ["ssl_verify_client on;"], False),
+        ("api.test", ["ssl_verify_client optional;", "# ssl_verify_client on;"], [], False),
+        ("", [], ["server {", "listen 8443 ssl; ssl_verify_client on;", "}"], False),
+    ],
+)
+def test_client_certificates_are_refused_only_where_checks_meet_them(
+    host: str, raw: list[str], of_all: list[str], refused: bool
+) -> None:
+    sites = [{"name": "www", "tls": TLS}, {**VERIFYING, "server_names": ["api.test", "*.wild.test"], "raw": raw}]
+    errors = nginx_errors({"sites": sites, "raw": of_all, "tls_checks": [{"port": 443, "host": host}]}, {})
+    assert "refuses the health checks" in errors if refused else not errors
+
+
+@pytest.mark.parametrize("health", [True, False])
+def test_own_location_of_health(health: bool) -> None:
+    site = {"name": "www", "health": health, "raw": ["location = /health { return 200; }"]}
+    assert ("or write health: false" in nginx_errors({"sites": [site]}, {})) is health
+
+
+@pytest.mark.parametrize(
+    ("text", "kinds"),
+    [
+        ("Require all denied", "all"),
+        ("<IfModule !mod_authz_core.c>\r\n\tOrder allow,deny\r\n\tDENY  from all\r\n</IfModule>", "all"),
+        ('<Files "*">\nDeny from all\n</Files>', "all"),
+        ("Order Allow, Deny", "all"),
+        ("Order allow,deny\nAllow from all\nRequire all granted\n# Deny from all\nOptions -Indexes", ""),
+        ("Deny from all\n<Files a.css>\nAllow from all\n</Files>", "some"),
+        ("AuthType Basic\nRequire valid-user", "some"),
+        ('<FilesMatch "\\.(sql|log)$">\nRequire all denied\n</FilesMatch>', "some"),
+        ('<FilesMatch "^\\.ht">\nRequire all denied\n</FilesMatch>', ""),
+        ("<Files *.php>\ndeny from all\n</Files>", "scripts"),
+        ("RewriteRule ^private/ - [NC,F]", "forbids"),
+        ("RedirectMatch 403 /x", "forbids"),
+        ('<If "true">\nRequire all denied\n</If>', "forbids"),
+        ("RewriteRule . /index.php [L]", "rewrites"),
+    ],
+)
+def test_what_a_file_denies(text: str, kinds: str) -> None:
+    assert denials(text) == set(kinds.split())
+
+
+ALL = {"allow_override": "All"}
+
+
+@pytest.mark.parametrize(
+    ("keys", "nginx_files", "url", "kind", "words"),
+    [
+        ({}, None, "/conf", "all", "{name: site, access: [{path: /conf}]}."),
+        ({}, None, "/conf", "some", "{name: site, allow_override: All}."),
+        ({}, None, "", "all", "{name: site, allow_override: All}."),
+        ({}, None, "/a/b c\n", "all", 'Open: "/a/b c\\n".'),
+        ({}, None, "", "rewrites", ""),
+        ({}, None, "/wp-content/uploads", "scripts", ""),
+        (ALL, None, "/conf", "all", ""),
+        (ALL, [], "/conf", "all", "To close it, write nginx_apache_files: [/conf]."),
+        ({}, ["/x"], "/conf", "all", "[{path: /conf}]}, and write nginx_apache_files: [/x, /conf]."),
+        ({**ALL, "aliases": {"/m": "/srv/m"}}, None, "/m/x", "some", "access: [{path: /m/x}]"),
+        ({"access": [{"path": "/a", "allow": ["::1"]}]}, None, "/b", "all", '/a, allow: ["::1/128"]}, {path: /b}]'),
+        ({}, None, "/files", "link", "no_php: [/wp-content/uploads, /sites/default/files, /files]"),
+        ({"no_php": ["/files"]}, None, "/files", "link", ""),
+        ({"no_php": []}, None, "/files", "link", ""),
+        ({"name": "app"}, None, "/files", "link", ""),
+        ({"name": "app", **ALL}, None, "/files", "link", "no_php: ["),
+        ({"name": "app"}, None, "/up/x", "all", ""),
+        ({"name": "app"}, None, "/up", "rewrites", ""),
+        ({"name": "app"}, None, "/up", "forbids", "rewrite rules and conditions of the .htaccess in /up have no"),
+        ({"name": "app", **ALL}, None, "/up", "rewrites", "Or write {no_php: []}"),
+        ({"name": "app", "no_php": [], **ALL}, None, "/up", "forbids", ""),
+    ],
+)
+def test_advice(keys: dict[str, Any], nginx_files: list[str] | None, url: str, kind: str, words: str) -> None:
+    writable = ["/var/www/html/up"] if "name" in keys else []
+    values = {"virtual_hosts": [{"name": "site", **keys}], "applications": ["app"], "shares": writable}
+    [host] = apache_configuration(values)["virtual_hosts"]
+    told = "".join(Site(host, writable, nginx_files).warnings([Found(host["name"], url, kind)]))
+    assert words in told if words else not told

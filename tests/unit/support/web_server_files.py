@@ -1,0 +1,52 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+# ruff: noqa: E402
+"""From variables of an inventory to what the roles apache and nginx make of them, by the roles' own variables.
+
+As a program it reads the variables as JSON, and prints the files. Ansible's loader of collections needs a process of
+its own.
+"""
+
+from __future__ import annotations
+
+import json
+import sys
+from pathlib import Path
+from typing import Any
+
+from ansible.plugins.loader import init_plugin_loader
+
+REPO = Path(__file__).resolve().parents[3]
+init_plugin_loader([str(REPO / ".collections")])
+
+from ansible.parsing.dataloader import DataLoader
+from ansible.template import Templar, trust_as_template
+
+
+def _templar(role: str, variables: dict[str, Any]) -> Templar:
+    defaults, own = (
+        DataLoader().load_from_file(str(REPO / f"roles/{role}/{name}/main.yml"), trusted_as_template=True)
+        for name in ("defaults", "vars")
+    )
+    return Templar(DataLoader(), {**defaults, **variables, **own, "ansible_managed": "Ansible managed"})
+
+
+def files(variables: dict[str, Any]) -> dict[str, str]:
+    variables = {**variables, "inventory_hostname": "web1", "hostvars": {"web1": variables}}
+    apache, nginx = _templar("apache", variables), _templar("nginx", variables)
+    errors = nginx.evaluate_expression(trust_as_template("__nginx_wishes | lvs.ha_web.nginx_errors({})"))
+    if errors:
+        return {"errors": errors}
+    [search] = DataLoader().load_from_file(str(REPO / "roles/apache/tasks/htaccess.yml"), trusted_as_template=True)
+    lines = "(__nginx_wishes | lvs.ha_web.nginx_configuration({}, '', true)).lines"
+    return {
+        "apache2.conf": apache.template(
+            trust_as_template((REPO / "roles/apache/templates/apache2.conf.j2").read_text()), escape_backslashes=False
+        ),
+        "nginx.conf": "\n".join(nginx.evaluate_expression(trust_as_template(lines))) + "\n",
+        "search.json": json.dumps(apache.template(search["lvs.ha_web.htaccess_info"]), indent=1) + "\n",
+    }
+
+
+if __name__ == "__main__":
+    json.dump([files(one) for one in json.load(sys.stdin)], sys.stdout)
