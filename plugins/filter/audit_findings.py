@@ -96,8 +96,7 @@ from ansible.errors import AnsibleFilterError
 
 from ..plugin_utils._audit.audit import Limits, Reading, audit
 from ..plugin_utils._inventory import plain
-
-_TIERS = ("directors", "web", "servers", "storage", "monitor")
+from ..plugin_utils._topology.tiers import TIERS
 
 
 def audit_findings(
@@ -111,7 +110,7 @@ def audit_findings(
     if not topology:
         raise AnsibleFilterError("ha_web_topology is not defined: run the role lvs.ha_web.validate first.")
     names = [str(host) for host in hosts]
-    tiers = {host: next((tier for tier in _TIERS if host in groups.get(tier, ())), "other") for host in names}
+    tiers = {host: next((tier for tier in TIERS if host in groups.get(tier, ())), "other") for host in names}
     limits = Limits(float(certificate_days), float(clock_offset))
     return audit(plain(topology), {host: _reading(hostvars[host]) for host in names}, tiers, limits)
 

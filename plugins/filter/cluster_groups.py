@@ -12,7 +12,7 @@ version_added: 0.3.0
 author:
   - The lvs.ha_web authors (@lvs)
 description:
-  - Of the groups C(directors), C(web), C(storage) and C(monitor) those that exist, for the hosts of a play.
+  - The tiers' groups that exist, for the hosts of a play.
     A pattern of a group that is missing would warn.
   - With them C(ha_web_servers), into which the playbooks put the real servers that are not in C(web).
   - In a play's C(hosts) it is evaluated by Ansible's own process, which then has all filters of this collection loaded.
@@ -45,11 +45,11 @@ _value:
 from collections.abc import Callable, Container
 from typing import Any
 
-_GROUPS = ("directors", "web", "ha_web_servers", "storage", "monitor")
+from ..plugin_utils._topology.tiers import TIERS
 
 
 def cluster_groups(groups: Container[str], retired: bool = False) -> list[str]:
-    return [name for name in (*_GROUPS, *("retired",) * retired) if name in groups]
+    return [name for name in (*(tier.group for tier in TIERS.values()), *("retired",) * retired) if name in groups]
 
 
 class FilterModule:

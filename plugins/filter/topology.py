@@ -54,6 +54,11 @@ _value:
         - Its hosts in the groups C(directors), C(web), C(storage), C(monitor) and C(retired). C(servers) are real
           servers outside C(web), and C(all) is all of them. C(outside) are the hosts that may measure it.
       type: dict
+    tiers:
+      description: The tiers from the clients inwards, with their groups, roles, units and exporters. Internal, as are
+        RV(ignore:tiers) and RV(ignore:roles) of a node.
+      type: list
+      elements: dict
     directors:
       description: In the order of the group, each with the fields RV(ignore:name), RV(ignore:address),
         RV(ignore:priority) and RV(ignore:peers), a list of names and addresses.

@@ -15,7 +15,7 @@ from ._inventory import Written
 from ._roles import GROUPS, ROLES, specifications
 from ._suggestions import meant
 from ._topology.declared.services import SERVICE_KEYS
-from ._topology.model import TIERS
+from ._topology.tiers import INVENTORY_GROUPS
 
 # Of letters that two names share: one is wrong, or two of a long name.
 _ALIKE = 0.9
@@ -77,7 +77,7 @@ def _meant(written: str) -> str:
 def unread_variables(groups: Mapping[str, Sequence[str]], written: Written) -> Iterator[str]:
     """Yield a sentence for each that is misspelt, or set for the wrong group, unless a template uses it."""
     tiers = {tier: {name for host in groups.get(tier, ()) for name in written(host)} for tier in ("directors", "web")}
-    members = [host for tier in TIERS for host in groups.get(tier, ())] if tiers["directors"] else []
+    members = [host for tier in INVENTORY_GROUPS for host in groups.get(tier, ())] if tiers["directors"] else []
     hosts = members or groups.get("all", ())
     for name in sorted({name for host in hosts for name in written(host)}):
         found = list(misspelt([name]))

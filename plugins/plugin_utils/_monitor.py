@@ -15,6 +15,7 @@ from ..module_utils._problems import Problem
 from ..module_utils._track_paths import keepalived_weighs
 from ._fields import Entry, Problems, ip, mappings, quote, quote_name
 from ._topology.model import endpoint
+from ._topology.tiers import TIERS, exporters
 
 ROLES = ("operator", "viewer")
 USER_KEYS = ("name", "role", "password", "password_hash")
@@ -23,7 +24,6 @@ FIRST_USER = "admin"
 # Of the ports of a topology, the one that a browser leaves out.
 _HTTPS = 443
 _FTP = 21
-_TIERS = ("directors", "web", "servers", "storage", "monitor")
 _USERS = "monitor_users"
 _EXAMPLE = "{name: anna, role: operator, password: ...}"
 # Of a password.
@@ -188,18 +188,18 @@ def configuration(
         "nodes": [
             {
                 "name": name,
-                "groups": [tier for tier in _TIERS if name in groups.get(tier, ())],
+                "groups": [tier for tier in TIERS if name in groups.get(tier, ())],
                 "address": one["management_address"],
             }
             for name, one in nodes.items()
-            if any(name in groups.get(tier, ()) for tier in _TIERS)
+            if any(name in groups.get(tier, ()) for tier in TIERS)
         ],
         "monitors": monitor["hosts"],
         "routers": [_router(one, values["preempt"]) for one in topology["virtual_routers"]],
         "services": _services(topology["virtual_services"]),
         "standby_file": topology["standby_file"],
         "shares": [{"path": one["mount"], "server": one["server"]} for one in topology["shares"]],
-        "web_ports": {"node": 9100, "nginx": 9113, "apache": 9117, "opcache": 9145},
+        "web_ports": exporters(["web"]),
         "events_file": "/var/lib/ha-web-exporter/events.jsonl",
         "configuration_file": "/var/lib/ha-web/keepalived.conf.shown",
         "actions_file": "/var/lib/ha-web-monitor/actions.jsonl",

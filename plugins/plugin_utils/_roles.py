@@ -24,19 +24,11 @@ from ._inventory import plain, untemplated
 from ._nginx.sites import tls_ports
 from ._topology.declared.fields import names
 from ._topology.declared.routers import PREEMPT_DELAYS
+from ._topology.tiers import TIERS, roles
 
 ROLES = Path(__file__).parents[2] / "roles"
-_NODES = ("directors", "web", "servers", "storage", "monitor")
-# The groups that site.yml gives each role.
-GROUPS = {
-    **dict.fromkeys(("php", "apache", "nginx", "eaccelerator"), ("web",)),
-    **dict.fromkeys(("ipvsadm", "handover", "keepalived"), ("directors",)),
-    "realserver": ("web", "servers"),
-    "nfs": ("web", "servers", "storage"),
-    "firewall": _NODES,
-    "exporter": _NODES,
-    "monitor": ("directors", "monitor"),
-}
+# The tiers that have each role.
+GROUPS = {role: tuple(tier for tier in TIERS if role in roles([tier])) for role in roles(TIERS, applications=False)}
 # When a role looks at its __ROLE_errors.
 _WHEN = {
     "firewall": "__firewall_wanted",
@@ -105,10 +97,10 @@ class _Host:
     def reports(self, wanted: Sequence[str], known: dict[tuple[str, str], str]) -> Iterator[str]:
         """Templates are slow, and most hosts are alike: ``known`` keeps what roles have said of others."""
         problems = Problems()
-        roles = [role for role in self._roles if role in wanted and self._has_right_types(role, problems)]
+        typed = [role for role in self._roles if role in wanted and self._has_right_types(role, problems)]
         node = self._topology["nodes"].get(self._name, {}) if self._topology else {}
         alike = repr([self._values, *(node.get(key) for key in ("listeners", "mounts", "unstated"))])
-        for role in roles:
+        for role in typed:
             if (role, alike) not in known:
                 looks = f"__{role}_errors" in _file(role, "vars/main") and (
                     role not in _WHEN or self._value(_WHEN[role])

@@ -14,6 +14,7 @@ from typing import Any
 
 from .. import _certificates
 from .._keepalived import table as _keepalived_table
+from .._topology.tiers import TIERS
 from . import node as nodes
 from . import table
 from .model import Finding, Note
@@ -63,7 +64,7 @@ def audit(
     Args:
         topology: as the fact has it.
         readings: by node.
-        tiers: by node, what it is: directors, web, storage or monitor.
+        tiers: by node, its first tier.
         limits: what is tolerated.
         now: the controller's clock.
     """
@@ -102,7 +103,7 @@ class _Audit:
                 for name in self._good
             )
         )
-        order = [*self._readings, "directors", "web", "storage", "monitor"]
+        order = [*self._readings, *TIERS]
         place = {name: number for number, name in enumerate(order)}
         self._findings.sort(key=lambda one: (place.get(one.node, len(place)), one.subject))
         self._notes.sort(key=lambda one: (place.get(one.node, len(place)), one.subject))

@@ -11,8 +11,9 @@ import math
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from .._topology.tiers import TIERS
+
 KILLS = ("keepalived", "interface", "host")
-_CLUSTER = ("directors", "web", "storage")
 # By wish, its least and its most.
 _BETWEEN = {
     "rate": (10, 1000),
@@ -188,7 +189,7 @@ class _Planner:
     def _probe(self) -> str:
         outside = self.groups.get("outside", ())
         probe = self.wishes.probe or (outside[0] if outside else "")
-        member = next((group for group in _CLUSTER if probe in self.groups.get(group, ())), "")
+        member = next((one.name for one in TIERS.values() if one.roles and probe in self.groups.get(one.name, ())), "")
         if not probe:
             self.error(
                 "No host measures. Put one that is no part of the cluster into the group outside,"

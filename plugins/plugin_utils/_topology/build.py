@@ -9,20 +9,27 @@ from dataclasses import replace
 
 from .clusters import Groups, clusters, overlaps, without_web
 from .declared.carriers import Carriers
-from .declared.inventory import Inventory, declare
+from .declared.inventory import Inventory, Reader
 from .derived.topology import derive
 from .model import Topology, TopologyError
 from .rules.validation import validate
+from .storage import tier as storage
+
+# The tiers that have a package of their own. Directors and web servers are the topology itself.
+_PACKAGES = (storage,)
 
 
 def build(inventory: Inventory) -> Topology:
     """Return the topology of an inventory that is one cluster."""
-    declared, problems = declare(inventory)
+    reader = Reader(inventory)
+    declared = reader.declaration([tier.read for tier in _PACKAGES])
     carriers = Carriers(declared)
-    problems += validate(declared, carriers)
-    if problems:
+    if problems := reader.problems() + validate(declared, carriers, [tier.RULES for tier in _PACKAGES]):
         raise TopologyError(problems)
-    return derive(declared, carriers)
+    topology = derive(declared, carriers, [tier.open_ports for tier in _PACKAGES])
+    for tier in _PACKAGES:
+        tier.derive(topology, declared)
+    return topology
 
 
 def build_all(groups: Groups, inventory: Callable[[Groups], Inventory]) -> list[Topology]:

@@ -14,7 +14,8 @@ from .._fields import ip, quote, with_port
 from .declared.fields import names
 from .declared.inventory import Inventory, UnreadableError
 from .declared.networks import likely_neighbours
-from .model import TIERS, Topology, TopologyError
+from .model import Topology, TopologyError
+from .tiers import INVENTORY_GROUPS
 
 NAME = "ha_web_cluster"
 _ADDRESSED = ("ha_web_vip", "ha_web_virtual_services", "ha_web_virtual_routers")
@@ -75,7 +76,7 @@ def _addresses(value: Any) -> Iterator[str]:
 
 def _strays(groups: Groups, variable: str, labels: Mapping[str, str], known: Sequence[str]) -> Iterator[Problem]:
     strays: dict[str, list[str]] = {}
-    for host in dict.fromkeys(host for tier in (*TIERS, "retired") for host in groups.get(tier, ())):
+    for host in dict.fromkeys(host for tier in (*INVENTORY_GROUPS, "retired") for host in groups.get(tier, ())):
         if labels[host] not in known and (len(known) > 1 or (known and labels[host])):
             strays.setdefault(labels[host], []).append(host)
     has = "; ".join(f"{names([one for one in groups['directors'] if labels[one] == name])}: {name}" for name in known)
@@ -155,7 +156,9 @@ def _merged(directors: Mapping[str, Inventory]) -> Iterator[str]:
 
 def _unheard(topology: Topology, inventory: Inventory) -> Iterator[str]:
     variable = "ha_web_virtual_services"
-    if topology.cluster or any(inventory.has(host, variable) for tier in TIERS for host in topology.groups[tier]):
+    if topology.cluster or any(
+        inventory.has(host, variable) for tier in INVENTORY_GROUPS for host in topology.groups[tier]
+    ):
         return
     if hosts := [host for host in inventory.groups["all"] if inventory.has(host, variable)]:
         yield f"{variable} is set only for {names(hosts)}, where it is not read. Set it for the group all."

@@ -16,14 +16,11 @@ from typing import Any
 
 from ...module_utils._ipvs.model import ENGINES, SCHEDULERS, SECONDS, THRESHOLDS, WEIGHTS
 from ...module_utils._problems import Problem, report
+from .tiers import Tier
 
-# The groups of an inventory that make a cluster.
-TIERS = ("directors", "web", "storage", "monitor")
 FAMILIES = ("ipv4", "ipv6")
 # By which a check speaks to a port. keepalived asks name servers over UDP.
 CHECKED_OVER = {"http": "tcp", "https": "tcp", "tcp": "tcp", "smtp": "tcp", "udp": "udp", "dns": "udp"}
-# Of what tells figures, on management addresses: on every node, and on web servers.
-NODE_PORT, WEB_PORTS = 9100, {"nginx": 9113, "apache": 9117, "opcache": 9145}
 
 
 def _key(default: object, allowed: Sequence[object] = ()) -> dict[str, Any]:
@@ -564,6 +561,8 @@ class Node:
     addresses are all that it is declared to send from; unstated is what must be open and cannot be derived.
     """
 
+    tiers: list[str]
+    roles: list[str]
     address: str
     management_address: str
     addresses: list[str]
@@ -622,6 +621,7 @@ class Topology:
     bounds: Bounds
     summary: list[str]
     warnings: list[str]
+    tiers: list[Tier]
     groups: dict[str, list[str]]
     # Empty for the only one of an inventory.
     cluster: str = ""

@@ -24,10 +24,10 @@ from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.declared impo
     lvs_timeouts,
     routers,
     services,
-    shares,
     tracking,
 )
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.declared.inventory import Inventory
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.storage import declared as shares
 from unit.support.nginx_conf import HOSTS
 from unit.support.nginx_examples import TLS
 from unit.support.topology_inventories import inventory, report_of, short

@@ -7,9 +7,10 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from ..model import FailoverMail, LvsTimeouts, NotifyFifo, Script, TrackFile, TrackProcess, family
+from ..storage.declared import DeclaredShare
+from ..tiers import TIERS
 from .routers import DeclaredRouter, DeclaredSyncDaemon, DeclaredSyncGroup
 from .services import DeclaredRealServer, DeclaredService, DeclaredSorryServer
-from .shares import DEFAULT_ROOT, DeclaredShare
 from .tracking import DeclaredBfd
 
 DEFAULT_MONITOR_PORT = 9443
@@ -17,12 +18,14 @@ DEFAULT_MONITOR_PORT = 9443
 
 @dataclass
 class Declaration:
-    directors: list[str]
-    web: list[str]
+    # The hosts of each tier that is a group of the inventory.
+    groups: dict[str, list[str]]
     hosts: list[str]
+    # Those that cluster-wide variables are read from.
+    members: list[str] = field(default_factory=list)
+    # Further hosts that use a tier, and so need an address.
+    clients: list[str] = field(default_factory=list)
     retired: list[str] = field(default_factory=list)
-    storage: list[str] = field(default_factory=list)
-    monitor_group: list[str] = field(default_factory=list)
     outside: list[str] = field(default_factory=list)
     # Groups that have hosts, and no meaning here.
     other_groups: list[str] = field(default_factory=list)
@@ -31,10 +34,11 @@ class Declaration:
     # As written, perhaps with a prefix length: the addresses of hosts, and ha_web_vip.
     written: dict[str, list[str]] = field(default_factory=dict)
     written_vip: str = ""
-    # Whether somebody has said where PHP keeps sessions, and on which interface VIPs are.
+    # Whether the inventory sets the session store, the interface of the VIPs, and applications.
     sessions_declared: bool = False
     interface_declared: bool = False
-    shared_sessions: bool = False
+    applications_declared: bool = False
+    warnings: list[str] = field(default_factory=list)
     addresses: dict[str, str] = field(default_factory=dict)
     second_addresses: dict[str, str] = field(default_factory=dict)
     priorities: dict[str, int] = field(default_factory=dict)
@@ -54,7 +58,7 @@ class Declaration:
     fifo: NotifyFifo | None = None
     sync_daemon: DeclaredSyncDaemon = field(default_factory=DeclaredSyncDaemon)
     lvs_timeouts: LvsTimeouts = field(default_factory=LvsTimeouts)
-    storage_root: str = DEFAULT_ROOT
+    share_root: str = ""
     shares: list[DeclaredShare] = field(default_factory=list)
     # Of the opcode cache's control page; 0 where there is none.
     eaccelerator_port: int = 0
@@ -67,6 +71,25 @@ class Declaration:
     raw: list[str] = field(default_factory=list)
     # Those beside the others in keepalived.conf.
     blocks: list[str] = field(default_factory=list)
+
+    @property
+    def directors(self) -> list[str]:
+        return self.groups["directors"]
+
+    @property
+    def web(self) -> list[str]:
+        return self.groups["web"]
+
+    def tiers(self) -> dict[str, list[str]]:
+        """The hosts of each tier."""
+        return {name: self.groups[name] if name in self.groups else self.other_servers() for name in TIERS}
+
+    def tiers_by_host(self) -> dict[str, list[str]]:
+        found: dict[str, list[str]] = {}
+        for tier, hosts in self.tiers().items():
+            for host in hosts:
+                found.setdefault(host, []).append(tier)
+        return found
 
     def addresses_of(self, host: str) -> list[str]:
         """The address the others reach the host at, and a second one where it has two."""
@@ -83,15 +106,6 @@ class Declaration:
     def server_address(self, service: DeclaredService, server: DeclaredRealServer | DeclaredSorryServer) -> str:
         """Where directors reach it; a tunnel may lead to an address of the other family."""
         return server.address or self.address(server.name, service.family) or self.addresses.get(server.name, "")
-
-    def reached_at(self, share: DeclaredShare, client: str) -> tuple[str, str] | None:
-        """The address at which a client reaches a storage host, and the one that it comes from."""
-        if share.external:
-            return None
-        for address in self.addresses_of(share.server):
-            if own := self.address(client, family(address)):
-                return address, own
-        return None
 
     def other_servers(self) -> list[str]:
         """The hosts that serve, and are no web servers. A director that is only a sorry server is its owner's."""

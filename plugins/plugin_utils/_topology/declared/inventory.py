@@ -10,15 +10,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Any
 
 from ....module_utils._problems import Problem
-from ..._application import derived as applications
 from ..._fields import PORTS, Entry, Problems, address_remedy, ip, quote, with_port
 from ..._nginx.sites import tls_ports
 from ..model import family
+from ..tiers import INVENTORY_GROUPS
 from .declaration import DEFAULT_MONITOR_PORT, Declaration, by_rank
 from .fields import PRIORITIES, VRIDS, names, raw_lines
 from .hosts import Hosts
@@ -34,10 +33,9 @@ from .routers import (
     read_sync_groups,
 )
 from .services import DeclaredService, read_service
-from .shares import read_root, read_shares
 from .tracking import read_bfd, read_fifo, read_files, read_processes, read_scripts
 
-_GROUPS = ("all", "ungrouped", "directors", "web", "retired", "storage", "monitor")
+_GROUPS = ("all", "ungrouped", "retired", *INVENTORY_GROUPS)
 _OF_FACTS = re.compile(r"'(ansible_(?!host|ssh_)|default_ipv|eth[0-9]|en[ops][0-9])")
 DEFAULT_VRID = 51
 DEFAULT_ADVERT_INTERVAL = 0.1
@@ -80,40 +78,34 @@ class Inventory:
             return True
 
 
-def declare(inventory: Inventory) -> tuple[Declaration, list[Problem]]:
-    reader = _Reader(inventory)
-    return reader.declaration(), reader.problems()
+class Reader:
+    """Reads one cluster, and collects its problems."""
 
-
-class _Reader:
     def __init__(self, inventory: Inventory) -> None:
-        self._inventory = inventory
-        self._found = Problems()
+        self.inventory = inventory
+        self.found = Problems()
         self._unreadable: dict[tuple[str, str], list[str]] = {}
         self._nameless: list[str] = []
         self._known_address = replace(inventory, read=self._read).address
-        self._hosts = Hosts(inventory.groups, self._known_address)
+        self.hosts = Hosts(inventory.groups, self._known_address)
 
-    def declaration(self) -> Declaration:
-        groups = self._inventory.groups
+    def declaration(self, tiers: Sequence[Callable[[Reader, Declaration], None]]) -> Declaration:
+        groups = self.inventory.groups
         declared = Declaration(
-            directors=list(groups.get("directors", ())),
-            web=list(groups.get("web", ())),
+            groups={name: list(groups.get(name, ())) for name in INVENTORY_GROUPS},
             hosts=list(groups.get("all", ())),
             retired=list(groups.get("retired", ())),
-            storage=list(groups.get("storage", ())),
-            monitor_group=list(groups.get("monitor", ())),
             outside=list(groups.get("outside", ())),
-            elsewhere=list(self._inventory.elsewhere),
+            elsewhere=list(self.inventory.elsewhere),
             other_groups=[name for name, hosts in groups.items() if hosts and name not in _GROUPS],
         )
-        members = list(dict.fromkeys(declared.directors + declared.web + declared.storage))
+        members = [host for name, hosts in declared.groups.items() if name != "monitor" for host in hosts]
         self._monitor(declared, [*members, *groups.get("monitor", ())])
-        members = list(dict.fromkeys(members + declared.monitors))
-        found = self._found
-        vrid = found.integer("ha_web_vrid", "", self._shared("ha_web_vrid", members), VRIDS, DEFAULT_VRID)
+        members = declared.members = list(dict.fromkeys(members + declared.monitors))
+        found = self.found
+        vrid = found.integer("ha_web_vrid", "", self.shared("ha_web_vrid", members), VRIDS, DEFAULT_VRID)
         item = "ha_web_advert_interval"
-        interval = advert_interval(found, item, {"": self._shared(item, members)}, DEFAULT_ADVERT_INTERVAL)
+        interval = advert_interval(found, item, {"": self.shared(item, members)}, DEFAULT_ADVERT_INTERVAL)
         for place, name in enumerate(declared.directors):
             declared.priorities[name] = self._priority(name, place)
         vip = self._vip(members)
@@ -121,42 +113,23 @@ class _Reader:
         declared.vip = ip(declared.written_vip)
         declared.services = self._services(members, vip)
         declared.tls_ports = self._tls_ports(declared)
-        declared.nat_gateways = read_gateways(found, self._shared("ha_web_nat_gateway", members))
-        declared.storage_root = read_root(found, self._shared("ha_web_storage_root", members))
-        shares = self._shared("ha_web_shares", members)
-        wanted = self._shared("ha_web_applications", members)
-        shares = applications.shares(
-            found, wanted, shares, bool(declared.storage), self._pools(declared) if wanted else ()
-        )
+        declared.nat_gateways = read_gateways(found, self.shared("ha_web_nat_gateway", members))
         item = "ha_web_eaccelerator_port"
-        declared.eaccelerator_port = found.integer(item, "", self._shared(item, declared.web), (0, PORTS[1]), 0)
-        declared.shares = read_shares(found, shares, declared.storage_root, declared.storage, self._hosts)
+        declared.eaccelerator_port = found.integer(item, "", self.shared(item, declared.web), (0, PORTS[1]), 0)
+        for read in tiers:
+            read(self, declared)
         self._addresses(declared, members)
         self._routers(declared, members, vrid, interval)
         self._watched(declared, members)
         self._of_roles(declared)
         return declared
 
-    def _pools(self, declared: Declaration) -> list[Any]:
-        """PHP's pools on the web servers that leave the place of sessions to the applications."""
-        pools: list[Any] = []
-        for host in declared.web:
-            with suppress(UnreadableError):
-                own = None if self._inventory.has(host, "php_sessions") else self._inventory.read(host, "php_pools")
-                pools += own if isinstance(own, list) else []
-        return pools
-
     def _of_roles(self, declared: Declaration) -> None:
         """What is wrong with these variables is told by their roles."""
-        has = self._inventory.has
-        declared.sessions_declared = any(
-            has(host, "php_sessions") or (declared.storage and has(host, "ha_web_applications"))
-            for host in declared.web
-        )
+        has = self.inventory.has
+        declared.sessions_declared |= any(has(host, "php_sessions") for host in declared.web)
         declared.interface_declared = any(has(host, "keepalived_interface") for host in declared.directors)
-        with suppress(UnreadableError):
-            sessions = (self._inventory.read(host, "php_sessions") for host in declared.web)
-            declared.shared_sessions = any(isinstance(one, dict) and one.get("store") == "shared" for one in sessions)
+        declared.applications_declared = any(has(host, "ha_web_applications") for host in declared.web)
 
     def problems(self) -> list[Problem]:
         unreadable = [
@@ -169,23 +142,23 @@ class _Reader:
             )
             for (variable, reason), hosts in self._unreadable.items()
         ]
-        return unreadable + self._found.found
+        return unreadable + self.found.found
 
     def _read(self, host: str, variable: str) -> Any:
         try:
-            return self._inventory.read(host, variable)
+            return self.inventory.read(host, variable)
         except UnreadableError as error:
             hosts = self._unreadable.setdefault((variable, str(error)), [])
             if host not in hosts:
                 hosts.append(host)
             return None
 
-    def _shared(self, variable: str, hosts: Sequence[str]) -> Any:
+    def shared(self, variable: str, hosts: Sequence[str]) -> Any:
         """The value of a cluster-wide variable, which may be set on any of the hosts.
 
         Without directors the groups have other names, and everybody's variables tell what is declared.
         """
-        groups = self._inventory.groups
+        groups = self.inventory.groups
         asked = hosts if hosts and groups.get("directors") else groups.get("all", ())
         found = [(host, value) for host in asked if (value := self._read(host, variable)) is not None]
         if not found:
@@ -193,7 +166,7 @@ class _Reader:
         first_host, first = found[0]
         for host, value in found[1:]:
             if value is not first and value != first and str(value) != str(first):
-                self._found.add(
+                self.found.add(
                     variable,
                     f"{first_host} and {host} have different values.",
                     "Set it once, in a group that has all hosts of the cluster. "
@@ -204,7 +177,7 @@ class _Reader:
 
     def _priority(self, name: str, place: int) -> int:
         value = self._read(name, "keepalived_priority")
-        return self._found.integer(name, "keepalived_priority", value, PRIORITIES, by_rank(place))
+        return self.found.integer(name, "keepalived_priority", value, PRIORITIES, by_rank(place))
 
     def _addresses(self, declared: Declaration, members: Sequence[str]) -> None:
         """Of all hosts that take part, those of services included."""
@@ -212,7 +185,7 @@ class _Reader:
         known_hosts = set(declared.hosts)
         sorry = [service.sorry_server for service in declared.services if service.sorry_server]
         named += [server.name for server in sorry if not server.address]
-        named += [client for share in declared.shares for client in share.clients]
+        named += declared.clients
         for name in dict.fromkeys([*members, *named]):
             if name in known_hosts:
                 declared.addresses[name] = self._address(name)
@@ -222,7 +195,7 @@ class _Reader:
                     declared.second_addresses[name] = self._second_address(name, second, declared.addresses[name])
                 declared.management[name] = self._management_address(name)
         if self._nameless:
-            self._found.add(
+            self.found.add(
                 names(self._nameless),
                 "no IP address is known, and the DNS knows no such name.",
                 "Set ha_web_address to the address the other nodes reach it at.",
@@ -234,26 +207,26 @@ class _Reader:
     def _address(self, name: str) -> str:
         address, stated = self._known_address(name), self._read(name, "ha_web_address")
         if not address and stated is not None:
-            self._found.add(name, f"ha_web_address {quote(stated)} is not an IP address.", address_remedy(stated))
-        elif not address and not self._inventory.has(name, "ha_web_address"):
+            self.found.add(name, f"ha_web_address {quote(stated)} is not an IP address.", address_remedy(stated))
+        elif not address and not self.inventory.has(name, "ha_web_address"):
             self._nameless.append(name)
         return address
 
     def _monitor(self, declared: Declaration, hosts: Sequence[str]) -> None:
         """Without it, hosts of its group alone take no part."""
-        found, item = self._found, "ha_web_monitor"
-        declared.monitored = Entry(found, item, {"": self._shared(item, hosts)}, [""]).boolean("", True)
+        found, item = self.found, "ha_web_monitor"
+        declared.monitored = Entry(found, item, {"": self.shared(item, hosts)}, [""]).boolean("", True)
         item = "ha_web_monitor_port"
-        value = self._shared(item, hosts)
+        value = self.shared(item, hosts)
         declared.monitor_port = found.integer(item, "", value, (1, PORTS[1]), DEFAULT_MONITOR_PORT)
         if declared.monitored:
-            declared.monitors = list(self._inventory.groups.get("monitor", ())) or list(declared.directors)
+            declared.monitors = list(self.inventory.groups.get("monitor", ())) or list(declared.directors)
 
     def _management_address(self, name: str) -> str:
         value = self._read(name, "ha_web_management_address")
         address = "" if value is None else ip(value)
         if value is not None and not address:
-            self._found.add(
+            self.found.add(
                 name,
                 f"ha_web_management_address {quote(value)} is not an IP address.",
                 address_remedy(value),
@@ -263,14 +236,14 @@ class _Reader:
     def _second_address(self, name: str, value: Any, first: str) -> str:
         address = ip(value)
         if not address or family(address) != "ipv6":
-            self._found.add(
+            self.found.add(
                 name,
                 f"ha_web_address6 {quote(value)} is not an IPv6 address.",
                 "Write one such as 2001:db8::11, or remove it.",
             )
             return ""
         if first and family(first) == "ipv6":
-            self._found.add(
+            self.found.add(
                 name,
                 f"ha_web_address6 beside an IPv6 address, {first}.",
                 "Remove it, or set ha_web_address to the IPv4 address.",
@@ -279,12 +252,12 @@ class _Reader:
         return address
 
     def _services(self, members: Sequence[str], vip: str | None) -> list[DeclaredService]:
-        declared = self._shared("ha_web_virtual_services", members)
-        found = self._found
+        declared = self.shared("ha_web_virtual_services", members)
+        found = self.found
         if declared is None:
             if vip is None and not self._unreadable:
                 others = [
-                    host for host in self._inventory.groups.get("all", ()) if self._inventory.has(host, "ha_web_vip")
+                    host for host in self.inventory.groups.get("all", ()) if self.inventory.has(host, "ha_web_vip")
                 ]
                 found.add(
                     "ha_web_vip",
@@ -295,7 +268,7 @@ class _Reader:
                 )
             if any(variable == "ha_web_virtual_services" for variable, _reason in self._unreadable):
                 return []
-            return [read_service(found, "ha_web_vip", {"name": "web"}, vip or "", self._hosts)]
+            return [read_service(found, "ha_web_vip", {"name": "web"}, vip or "", self.hosts)]
         if not isinstance(declared, list) or not declared:
             found.add(
                 "ha_web_virtual_services",
@@ -309,7 +282,7 @@ class _Reader:
         for index, entry in enumerate(declared):
             item = f"ha_web_virtual_services[{index}]"
             if isinstance(entry, dict):
-                services.append(read_service(found, item, entry, (vip or "") if self._unreadable else vip, self._hosts))
+                services.append(read_service(found, item, entry, (vip or "") if self._unreadable else vip, self.hosts))
             else:
                 found.add(item, "not a service.", "Write {name: ..., address: ..., ports: [...]}.")
         return services
@@ -320,7 +293,7 @@ class _Reader:
         last, ports = None, set[int]()
         for name in dict.fromkeys(server.name for service in declared.services for server in service.real_servers):
             try:
-                sites = self._inventory.read(name, "nginx_sites") if name in declared.hosts else None
+                sites = self.inventory.read(name, "nginx_sites") if name in declared.hosts else None
             except UnreadableError as error:
                 sites = error.written
             if sites is not None:
@@ -331,11 +304,11 @@ class _Reader:
 
     def _vip(self, members: Sequence[str]) -> str | None:
         """As it is written; None where it is not set; empty, and reported, where it is no address."""
-        value = self._shared("ha_web_vip", members)
+        value = self.shared("ha_web_vip", members)
         words = re.findall(r"[^\s,]+", value.strip("[]")) if isinstance(value, str) else []
         written = words if words and all(map(ip, words)) else value
         if isinstance(written, list) and len(written) > 1:
-            self._found.add(
+            self.found.add(
                 "ha_web_vip",
                 f"is one address, not {len(written)}.",
                 "Write one, and give the others services of their own: "
@@ -345,13 +318,13 @@ class _Reader:
         alone = written[0] if isinstance(written, list) and written else value
         if value is None:
             return None
-        return str(alone) if self._found.literal("ha_web_vip", with_port(alone)[0]) else ""
+        return str(alone) if self.found.literal("ha_web_vip", with_port(alone)[0]) else ""
 
     def _routers(self, declared: Declaration, members: Sequence[str], vrid: int, interval: float) -> None:
-        value = self._shared("ha_web_virtual_routers", members)
+        value = self.shared("ha_web_virtual_routers", members)
         declared.routers_declared = value is not None
         if declared.routers_declared:
-            declared.routers = read_routers(self._found, value, declared.directors, vrid, interval)
+            declared.routers = read_routers(self.found, value, declared.directors, vrid, interval)
         else:
             # Packets with a mark come for the VIP, which no service has as its address then.
             marked = [declared.vip] if declared.vip and any(one.marked() for one in declared.services) else []
@@ -359,23 +332,23 @@ class _Reader:
             listed = [*marked, *declared.nat_gateways]
             for name in dict.fromkeys(map(family, [*spoken_to, *marked])):
                 values = {"family": name, "vips": [one for one in listed if family(one) == name]}
-                entry = Entry(self._found, "ha_web_vip", values, ROUTER_KEYS)
+                entry = Entry(self.found, "ha_web_vip", values, ROUTER_KEYS)
                 declared.routers.append(read_router(entry, f"ha_web_{name}", declared.directors, vrid, interval))
-        declared.sync_groups = read_sync_groups(self._found, self._shared("ha_web_sync_groups", members))
-        declared.sync_daemon = read_sync_daemon(self._found, self._shared("ha_web_sync_daemon", members))
+        declared.sync_groups = read_sync_groups(self.found, self.shared("ha_web_sync_groups", members))
+        declared.sync_daemon = read_sync_daemon(self.found, self.shared("ha_web_sync_daemon", members))
 
     def _watched(self, declared: Declaration, members: Sequence[str]) -> None:
-        found = self._found
-        declared.scripts = read_scripts(found, self._shared("ha_web_scripts", members))
-        declared.processes = read_processes(found, self._shared("ha_web_track_processes", members))
-        declared.files = read_files(found, self._shared("ha_web_track_files", members))
+        found = self.found
+        declared.scripts = read_scripts(found, self.shared("ha_web_scripts", members))
+        declared.processes = read_processes(found, self.shared("ha_web_track_processes", members))
+        declared.files = read_files(found, self.shared("ha_web_track_files", members))
         hosts = {name: declared.addresses_of(name) for name in declared.hosts}
-        declared.bfd = read_bfd(found, self._shared("ha_web_bfd", members), declared.directors, hosts)
-        declared.fifo = read_fifo(found, self._shared("ha_web_notify_fifo", members))
+        declared.bfd = read_bfd(found, self.shared("ha_web_bfd", members), declared.directors, hosts)
+        declared.fifo = read_fifo(found, self.shared("ha_web_notify_fifo", members))
         item = "ha_web_lvs_timeouts"
-        declared.lvs_timeouts = read_lvs_timeouts(found, item, self._shared(item, members))
-        declared.mail = read_mail(found, self._shared("ha_web_failover_mail", members))
+        declared.lvs_timeouts = read_lvs_timeouts(found, item, self.shared(item, members))
+        declared.mail = read_mail(found, self.shared("ha_web_failover_mail", members))
         item = "ha_web_keepalived_raw"
-        declared.raw = raw_lines(found, item, self._shared(item, members))
+        declared.raw = raw_lines(found, item, self.shared(item, members))
         item = "ha_web_keepalived_blocks"
-        declared.blocks = raw_lines(found, item, self._shared(item, members))
+        declared.blocks = raw_lines(found, item, self.shared(item, members))

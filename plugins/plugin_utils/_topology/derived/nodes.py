@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import replace
 from typing import TypeVar
@@ -11,9 +12,9 @@ from typing import TypeVar
 from ..declared.declaration import Declaration
 from ..declared.protocols import NOT_HTTP
 from ..model import Check, Listener, NatReply, Node, TunnelEnd, VirtualService, family
+from ..tiers import roles
 from .openings import Openings
 from .services import Serving, servers_of
-from .storage import exports, mounts
 
 # Checks that speak to a port over TCP, where a web server listens.
 _OVER_TCP = ("http", "https", "tcp")
@@ -30,8 +31,11 @@ def all_nodes(
     services: list[tuple[VirtualService, list[str]]],
     opened: dict[str, Openings],
 ) -> dict[str, Node]:
+    tiers = defaultdict(list, declared.tiers_by_host())
     nodes = {
         name: Node(
+            tiers=tiers[name],
+            roles=roles(tiers[name], monitored=declared.monitored, applications=declared.applications_declared),
             address=address,
             management_address=declared.management_address(name),
             addresses=senders.get(name) or declared.addresses_of(name),
@@ -41,8 +45,8 @@ def all_nodes(
             tunnel_ends=[],
             openings=opened[name].all(),
             unstated=list(dict.fromkeys(opened[name].unstated)),
-            exports=exports(declared, name),
-            mounts=mounts(declared, name),
+            exports=[],
+            mounts=[],
         )
         for name, address in declared.addresses.items()
     }

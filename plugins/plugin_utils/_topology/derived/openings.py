@@ -4,32 +4,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from itertools import product
 
 from ..declared.carriers import bare
 from ..declared.declaration import Declaration
 from ..declared.protocols import FTP, FTP_DATA
-from ..model import (
-    CHECKED_OVER,
-    FAMILIES,
-    NODE_PORT,
-    WEB_PORTS,
-    Bfd,
-    Opening,
-    SyncDaemon,
-    VirtualRouter,
-    VirtualService,
-    family,
-)
+from ..model import CHECKED_OVER, FAMILIES, Bfd, Opening, SyncDaemon, VirtualRouter, VirtualService, family
+from ..tiers import exporters
 from .handover import stand_ins
 from .services import Serving, servers_of
 
 BFD_PORT = 3784
-NFS_PORT = 2049
-# Where a server of NFSv3 tells its clients of locks and of its restart: rpcbind, and the role's statd and lockd.
-NFS3_CLIENT_PORTS = (111, 32765, 32766)
 SYNC_GROUP, SYNC_PORT = "224.0.0.81", 8848
 VRRP_GROUPS = {"ipv4": "224.0.0.18", "ipv6": "ff02::12"}
 # Adverts of IPv6 come from addresses of the link, which nobody declares.
@@ -74,6 +60,9 @@ class Openings:
         return list(self._found.values())
 
 
+OpenPorts = Callable[[dict[str, Openings], Declaration], None]
+
+
 def openings(
     declared: Declaration,
     directors: Mapping[str, list[str]],
@@ -82,6 +71,7 @@ def openings(
     services: Sequence[tuple[VirtualService, list[str]]],
     bfd: Sequence[Bfd],
     daemon: SyncDaemon,
+    tiers: Sequence[OpenPorts],
 ) -> dict[str, Openings]:
     """Return by host what it must accept.
 
@@ -105,7 +95,8 @@ def openings(
                     sent = [stand_in[to] for to in spoken_to] if server.name in directors and stand_in else []
                     _served(found[server.name], offer, [*spoken_to, *sent], server)
                     _from_directors(found[server.name], offer, server, directors)
-    _storage(found, declared)
+    for open_ports in tiers:
+        open_ports(found, declared)
     if declared.eaccelerator_port:
         _caches(found, declared)
     if declared.monitored:
@@ -161,19 +152,6 @@ def _sync(found: dict[str, Openings], directors: Mapping[str, list[str]], daemon
         )
 
 
-def _storage(found: dict[str, Openings], declared: Declaration) -> None:
-    """Of one share and one address of its server, all clients together."""
-    for share in declared.shares:
-        clients: dict[str, list[str]] = {}
-        for to, source in filter(None, (declared.reached_at(share, client) for client in share.clients)):
-            clients.setdefault(to, []).append(source)
-        for to, own in clients.items():
-            found[share.server].add("storage", share.name, family(to), "tcp", NFS_PORT, sources=own, destinations=[to])
-        if share.version3:
-            for client, protocol, port in product(share.clients, ("tcp", "udp"), NFS3_CLIENT_PORTS):
-                found[client].add("storage", share.name, family(share.server), protocol, port, sources=share.external)
-
-
 def _caches(found: dict[str, Openings], declared: Declaration) -> None:
     """Web servers ask each other for their opcode caches, and empty them."""
     peers = {name: declared.addresses[name] for name in declared.web}
@@ -188,11 +166,10 @@ def _caches(found: dict[str, Openings], declared: Declaration) -> None:
 def _figures(found: dict[str, Openings], declared: Declaration) -> None:
     """Figures for those who show them, and what one host of the monitor asks another."""
     watchers = {version: list(_watching_from(declared, version)) for version in FAMILIES}
-    servers = [*declared.web, *declared.other_servers()]
-    for name in dict.fromkeys([*declared.directors, *servers, *declared.storage, *declared.monitors]):
+    for name, tiers in declared.tiers_by_host().items():
         address = declared.management_address(name)
         version = family(address)
-        ports = [NODE_PORT, *(WEB_PORTS.values() if name in declared.web else ())]
+        ports = list(exporters(tiers).values())
         if name in declared.directors and name not in declared.monitors:
             ports.append(declared.monitor_port)
         senders = watchers[version]

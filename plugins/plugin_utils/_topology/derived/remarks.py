@@ -26,11 +26,7 @@ def warnings(declared: Declaration) -> Iterator[str]:
             f"{names(routed)}: probably not in the directors' network, and direct routing crosses no router. "
             f"Write forwarding: tun in their services. {_PREFIX}"
         )
-    if declared.shared_sessions and not declared.shares:
-        yield (
-            "php_sessions: the store is shared, and no folder is. "
-            "Put a host into the group storage, or declare ha_web_shares."
-        )
+    yield from declared.warnings
     translated = {
         declared.server_address(service, server)
         for service in declared.services

@@ -4,22 +4,24 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from ....module_utils._track_paths import STANDBY
 from ..declared.carriers import Carriers, bare
 from ..declared.declaration import Declaration
 from ..model import Bounds, Director, Monitor, Peer, Topology, endpoint
+from ..tiers import TIERS
 from .handover import handover
 from .nodes import all_nodes
-from .openings import openings
+from .openings import OpenPorts, openings
 from .pages import name_pages, pages
 from .remarks import notes, warnings
 from .routers import bfd_session, sending_addresses, sync_daemon, sync_groups, virtual_router
 from .services import virtual_service
-from .storage import shares
 from .summary import summary
 
 
-def derive(declared: Declaration, carriers: Carriers) -> Topology:
+def derive(declared: Declaration, carriers: Carriers, tiers: Sequence[OpenPorts]) -> Topology:
     routers = [virtual_router(declared, carriers, router) for router in declared.routers]
     groups = sync_groups(declared)
     offers = [(service, port) for service in declared.services for port in service.ports]
@@ -36,7 +38,7 @@ def derive(declared: Declaration, carriers: Carriers) -> Topology:
     bfd = [bfd_session(declared, session) for session in declared.bfd]
     daemon = sync_daemon(declared, routers, groups)
     senders = {name: sending_addresses(declared, name, routers, bfd) for name in declared.directors}
-    opened = openings(declared, senders, routers=routers, services=offered, bfd=bfd, daemon=daemon)
+    opened = openings(declared, senders, routers=routers, services=offered, bfd=bfd, daemon=daemon, tiers=tiers)
     cache_port = declared.eaccelerator_port
     watching = [declared.management_address(name) for name in declared.watchers()]
     bounds = Bounds(
@@ -60,7 +62,7 @@ def derive(declared: Declaration, carriers: Carriers) -> Topology:
         sync_daemon=daemon,
         handover=handover(declared),
         lvs_timeouts=declared.lvs_timeouts,
-        shares=shares(declared),
+        shares=[],
         eaccelerator_peers={
             name: endpoint(declared.addresses[name], cache_port) for name in declared.web if cache_port
         },
@@ -71,6 +73,7 @@ def derive(declared: Declaration, carriers: Carriers) -> Topology:
         bounds=bounds,
         summary=[*summary(services, bounds), *(f"note: {words}" for words in notes(declared))],
         warnings=list(warnings(declared)),
+        tiers=list(TIERS.values()),
         groups=_groups(declared),
     )
 
@@ -88,13 +91,6 @@ def _directors(declared: Declaration) -> list[Director]:
 
 
 def _groups(declared: Declaration) -> dict[str, list[str]]:
-    tiers = {
-        "directors": declared.directors,
-        "web": declared.web,
-        "servers": declared.other_servers(),
-        "storage": declared.storage,
-        "monitor": declared.monitor_group,
-        "retired": declared.retired,
-    }
+    tiers = {**declared.tiers(), "retired": declared.retired}
     own = dict.fromkeys([*(host for hosts in tiers.values() for host in hosts), *declared.addresses])
     return {"all": list(own), **tiers, "outside": declared.outside}

@@ -10,10 +10,10 @@ from ....module_utils._problems import Problem
 from ..declared.carriers import Carriers, bare
 from ..declared.declaration import DEFAULT_MONITOR_PORT, Declaration
 from ..declared.fields import names
-from ..model import NODE_PORT, WEB_PORTS
+from ..tiers import TIERS, exporters
 from .findings import free_port, shared_values
 
-_FIGURES = {NODE_PORT: "the node exporter", **{port: f"the figures of {name}" for name, port in WEB_PORTS.items()}}
+_EXPORTERS = {port: f"the {name} exporter" for name, port in exporters(TIERS).items()}
 
 
 def management_addresses_differ(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
@@ -40,8 +40,8 @@ def monitor_has_a_port_of_its_own(declared: Declaration, carriers: Carriers) -> 
         return
     port, item = declared.monitor_port, "ha_web_monitor_port"
     remedy = f"Choose a free one, such as {free_port(declared, DEFAULT_MONITOR_PORT)}, or set ha_web_monitor: false."
-    if port in _FIGURES:
-        yield Problem(item, f"{port} is the port of {_FIGURES[port]}.", remedy)
+    if port in _EXPORTERS:
+        yield Problem(item, f"{port} is the port of {_EXPORTERS[port]}.", remedy)
     if port == declared.eaccelerator_port:
         yield Problem(item, f"{port} is ha_web_eaccelerator_port.", remedy)
     for service in declared.services:
@@ -49,12 +49,12 @@ def monitor_has_a_port_of_its_own(declared: Declaration, carriers: Carriers) -> 
             yield Problem(item, f"{port} is a port of {service.item}, on the VIPs too.", remedy)
 
 
-def figures_have_ports_of_their_own(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def exporters_have_ports_of_their_own(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
     """On web servers, where a service or the control page may listen at every address."""
     if not declared.monitored:
         return
     remedy = "Choose another, or set ha_web_monitor: false."
-    for port, what in _FIGURES.items():
+    for port, what in _EXPORTERS.items():
         if port == declared.eaccelerator_port:
             yield Problem("ha_web_eaccelerator_port", f"{port} is the port of {what}.", remedy)
         for service in declared.services:

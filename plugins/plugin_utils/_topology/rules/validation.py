@@ -8,20 +8,21 @@ one, so none can be forgotten. Addresses that the first stage could not read are
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from inspect import isfunction
+from types import ModuleType
 
 from ....module_utils._problems import Problem
 from ..declared.carriers import Carriers
 from ..declared.declaration import Declaration
-from . import gateways, hosts, monitor, routers, services, shares
-
-_RULES = [
-    rule
-    for file in (hosts, routers, services, gateways, shares, monitor)
-    for name, rule in vars(file).items()
-    if isfunction(rule) and rule.__module__ == file.__name__ and not name.startswith("_")
-]
+from . import gateways, hosts, monitor, routers, services
 
 
-def validate(declared: Declaration, carriers: Carriers) -> list[Problem]:
-    return [problem for rule in _RULES for problem in rule(declared, carriers)]
+def validate(declared: Declaration, carriers: Carriers, tiers: Sequence[ModuleType]) -> list[Problem]:
+    return [
+        problem
+        for file in (hosts, routers, services, gateways, *tiers, monitor)
+        for name, rule in vars(file).items()
+        if isfunction(rule) and rule.__module__ == file.__name__ and not name.startswith("_")
+        for problem in rule(declared, carriers)
+    ]

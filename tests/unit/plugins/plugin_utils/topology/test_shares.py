@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.derived.storage import MOUNT_OPTIONS, merged, unit
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.model import Export, Mount, Share
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.storage.derived import MOUNT_OPTIONS, merged, unit
 from unit.support.topology_inventories import short
 
 STORE = {"store1": "192.0.2.31", "store2": "192.0.2.32"}

@@ -120,7 +120,17 @@ def test_short_form_states_everything() -> None:
         "raw": [],
         "own_times": False,
     }
-    assert build(short()).as_dict() == {
+    director = {
+        "tiers": ["directors"],
+        "roles": ["firewall", "ipvsadm", "handover", "keepalived", "exporter", "monitor"],
+    }
+    web = {
+        "tiers": ["web"],
+        "roles": ["firewall", "nfs", "php", "apache", "nginx", "eaccelerator", "realserver", "exporter"],
+    }
+    topology = build(short()).as_dict()
+    assert [tier["name"] for tier in topology.pop("tiers")] == ["directors", "web", "servers", "storage", "monitor"]
+    assert topology == {
         "directors": [
             {
                 "name": "lvs1",
@@ -147,6 +157,7 @@ def test_short_form_states_everything() -> None:
                 "exports": [],
                 "mounts": [],
                 **opened("lvs1"),
+                **director,
             },
             "lvs2": {
                 "address": "192.0.2.12",
@@ -159,6 +170,7 @@ def test_short_form_states_everything() -> None:
                 "exports": [],
                 "mounts": [],
                 **opened("lvs2"),
+                **director,
             },
             "web1": {
                 "address": "192.0.2.21",
@@ -171,6 +183,7 @@ def test_short_form_states_everything() -> None:
                 "exports": [],
                 "mounts": [],
                 **opened("web1"),
+                **web,
             },
             "web2": {
                 "address": "192.0.2.22",
@@ -183,6 +196,7 @@ def test_short_form_states_everything() -> None:
                 "exports": [],
                 "mounts": [],
                 **opened("web2"),
+                **web,
             },
         },
         "virtual_routers": [

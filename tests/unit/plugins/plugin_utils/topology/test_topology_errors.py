@@ -87,12 +87,12 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     ),
     "control page at the port of figures": (
         short(ha_web_eaccelerator_port=9145),
-        "ha_web_eaccelerator_port: 9145 is the port of the figures of opcache.",
+        "ha_web_eaccelerator_port: 9145 is the port of the opcache exporter.",
         "Choose another, or set ha_web_monitor: false.",
     ),
     "service at the port of an exporter": (
         long(service(ports=[80, 9113])),
-        f"{API}: port 9113 is that of the figures of nginx on web servers.",
+        f"{API}: port 9113 is that of the nginx exporter on web servers.",
         "Choose another, or set ha_web_monitor: false.",
     ),
     "monitor host without an address": (

@@ -17,20 +17,21 @@ from unit.support.topology_inventories import long, report_of, service
 
 FOLDER = Path(model.__file__).parent
 MAY_IMPORT = {
-    # It goes to nodes, which shall not be sent the rest.
-    "control": set(),
-    "model": set(),
-    "declared": {"declared", "model"},
-    "rules": {"rules", "declared", "model"},
-    "derived": {"derived", "declared", "model", "control"},
-    "clusters": {"declared", "model"},
-    "build": {"clusters", "declared", "rules", "derived", "model"},
+    "tiers": set(),
+    "model": {"tiers"},
+    # Of a tier's package only the record of what it declares.
+    "declared": {"declared", "model", "tiers", "storage"},
+    "rules": {"rules", "declared", "model", "tiers"},
+    "derived": {"derived", "declared", "model", "tiers"},
+    "storage": {"storage", "declared", "rules", "derived", "model"},
+    "clusters": {"declared", "model", "tiers"},
+    "build": {"clusters", "declared", "rules", "derived", "model", "storage"},
 }
 
 
 def imported(file: Path) -> set[str]:
     """The files and folders of _topology from which a file imports."""
-    package = ".".join(("module_utils", "_topology", *file.parent.parts))
+    package = ".".join(("plugins", "plugin_utils", "_topology", *file.parent.parts))
     names = []
     for node in ast.walk(ast.parse((FOLDER / file).read_text())):
         if isinstance(node, ast.Import):

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from ..._fields import CORRECT, Entry, Problems, entries, ip, quote
-from .hosts import Hosts
+from ..declared.hosts import Hosts
 
 DEFAULT_ROOT = "/srv/ha-web/exports"
 MOUNTS = "/srv/ha-web"

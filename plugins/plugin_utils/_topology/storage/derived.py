@@ -9,8 +9,8 @@ import uuid
 from collections.abc import Iterable
 
 from ..declared.declaration import Declaration
-from ..declared.shares import DeclaredShare
-from ..model import Export, Mount, Share
+from ..model import Export, Mount, family
+from .declared import DeclaredShare
 
 # A share keeps its file handles when its files move to another disk or host.
 _FSIDS = uuid.UUID("7c1fc9ab-0f3a-4d0c-9d0e-6a2b0c7f4d51")
@@ -44,8 +44,14 @@ _ALIKE = (
 _STANDS_FOR = {option: alike[0] for alike in _ALIKE for option in alike}
 
 
-def shares(declared: Declaration) -> list[Share]:
-    return [Share(share.name, share.server, share.mount, share.clients) for share in declared.shares]
+def reached_at(declared: Declaration, share: DeclaredShare, client: str) -> tuple[str, str] | None:
+    """The address at which a client reaches a storage host, and the one that it comes from."""
+    if share.external:
+        return None
+    for address in declared.addresses_of(share.server):
+        if own := declared.address(client, family(address)):
+            return address, own
+    return None
 
 
 def exports(declared: Declaration, host: str) -> list[Export]:
@@ -54,7 +60,7 @@ def exports(declared: Declaration, host: str) -> list[Export]:
             name=share.name,
             path=_below_root(declared, share),
             directory=share.path,
-            clients=[reached[1] for client in share.clients if (reached := declared.reached_at(share, client))],
+            clients=[reached[1] for client in share.clients if (reached := reached_at(declared, share, client))],
             options=_export_options(share),
             owner=share.owner,
             group=share.group,
@@ -70,7 +76,7 @@ def mounts(declared: Declaration, host: str) -> list[Mount]:
     for share in declared.shares:
         if host in share.clients and share.external:
             found.append(_mount(share, share.external, share.path))
-        elif host in share.clients and (reached := declared.reached_at(share, host)):
+        elif host in share.clients and (reached := reached_at(declared, share, host)):
             found.append(_mount(share, reached[:1], _below_root(declared, share)))
     return found
 
@@ -108,7 +114,7 @@ def unit(path: str) -> str:
 
 
 def _below_root(declared: Declaration, share: DeclaredShare) -> str:
-    return share.path[len(declared.storage_root) :]
+    return share.path[len(declared.share_root) :]
 
 
 def _bracketed(address: str) -> str:

@@ -12,8 +12,9 @@ from ..._fields import ip
 from ..declared.carriers import Carriers
 from ..declared.declaration import Declaration
 from ..declared.fields import names
-from ..declared.shares import DeclaredShare
-from .findings import shared_values
+from ..rules.findings import shared_values
+from .declared import DeclaredShare
+from .derived import reached_at
 
 # The system's own: nothing is mounted over these or below them, and nothing here is given away.
 _SYSTEM: tuple[str, ...] = (
@@ -41,13 +42,13 @@ def storage_hosts_have_nothing_else_to_do(declared: Declaration, carriers: Carri
         ("directors", "what a director hands over must not wait for the disk of the whole cluster."),
         ("web", "a host that mounts its own export can stand still for good when memory is short."),
     ):
-        for name in getattr(declared, group):
-            if name in declared.storage:
+        for name in declared.groups[group]:
+            if name in declared.groups["storage"]:
                 yield Problem(name, f"is in both groups, {group} and storage.", f"Use separate hosts: {why}")
 
 
 def shares_have_a_server(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
-    if _own(declared) and not declared.storage:
+    if _own(declared) and not declared.groups["storage"]:
         yield Problem(
             "group storage",
             "missing or empty, and ha_web_shares declares shares.",
@@ -55,17 +56,17 @@ def shares_have_a_server(declared: Declaration, carriers: Carriers) -> Iterator[
         )
         return
     for share in _own(declared):
-        if share.server not in declared.storage:
+        if share.server not in declared.groups["storage"]:
             yield Problem(
                 share.item,
                 f'server "{share.server}" is not in the group storage.',
-                f"Use one of: {', '.join(declared.storage)}; or the address of a server of somebody else.",
+                f"Use one of: {', '.join(declared.groups['storage'])}; or the address of a server of somebody else.",
             )
 
 
 def servers_of_others_are_no_storage_hosts(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
     for share in declared.shares:
-        for host in declared.storage:
+        for host in declared.groups["storage"]:
             if {host, *declared.addresses_of(host)} & set(share.external):
                 yield Problem(
                     share.item,
@@ -110,7 +111,7 @@ def servers_and_clients_reach_each_other(declared: Declaration, carriers: Carrie
     for share in _own(declared):
         for client in share.clients:
             known = declared.addresses_of(share.server) and declared.addresses_of(client)
-            if known and client != share.server and not declared.reached_at(share, client):
+            if known and client != share.server and not reached_at(declared, share, client):
                 yield Problem(
                     share.item,
                     f"{share.server} and {client} have no addresses of one family.",
@@ -119,7 +120,7 @@ def servers_and_clients_reach_each_other(declared: Declaration, carriers: Carrie
 
 
 def nothing_of_the_system_is_shared(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
-    paths = [("ha_web_storage_root", "path", declared.storage_root)] if _own(declared) else []
+    paths = [("ha_web_storage_root", "path", declared.share_root)] if _own(declared) else []
     paths += [(share.item, "path", share.path) for share in _own(declared)]
     paths += [(share.item, "mount", share.mount) for share in declared.shares]
     for item, key, path in paths:
@@ -129,10 +130,10 @@ def nothing_of_the_system_is_shared(declared: Declaration, carriers: Carriers) -
 
 def paths_lie_below_the_root(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
     for share in _own(declared):
-        if share.path and (share.path == declared.storage_root or not _below(share.path, declared.storage_root)):
+        if share.path and (share.path == declared.share_root or not _below(share.path, declared.share_root)):
             yield Problem(
                 share.item,
-                f"path {share.path} does not lie below {declared.storage_root}.",
+                f"path {share.path} does not lie below {declared.share_root}.",
                 "Move it there, or set ha_web_storage_root to the folder above all shares.",
             )
 

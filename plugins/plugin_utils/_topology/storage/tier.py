@@ -1,0 +1,73 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""What build.py calls of the storage tier, stage by stage."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from itertools import product
+from typing import Any
+
+from ..._application import derived as applications
+from ..declared.declaration import Declaration
+from ..declared.inventory import Inventory, Reader, UnreadableError
+from ..derived.openings import Openings
+from ..model import Share, Topology, family
+from . import rules
+from .declared import read_root, read_shares
+from .derived import exports, mounts, reached_at
+
+RULES = rules
+NFS_PORT = 2049
+# Where a server of NFSv3 tells its clients of locks and of its restart: rpcbind, and the role's statd and lockd.
+NFS3_CLIENT_PORTS = (111, 32765, 32766)
+
+
+def read(reader: Reader, declared: Declaration) -> None:
+    inventory, found, hosts = reader.inventory, reader.found, declared.groups["storage"]
+    root = read_root(found, reader.shared("ha_web_storage_root", declared.members))
+    shares = reader.shared("ha_web_shares", declared.members)
+    wanted = reader.shared("ha_web_applications", declared.members)
+    shares = applications.shares(found, wanted, shares, bool(hosts), _pools(inventory, declared) if wanted else ())
+    declared.share_root, declared.shares = root, read_shares(found, shares, root, hosts, reader.hosts)
+    declared.clients += [client for share in declared.shares for client in share.clients]
+    if hosts and any(inventory.has(host, "ha_web_applications") for host in declared.web):
+        declared.sessions_declared = True
+    # The role php reports a php_sessions that is wrong.
+    with suppress(UnreadableError):
+        sessions = (inventory.read(host, "php_sessions") for host in declared.web)
+        if not declared.shares and any(isinstance(one, dict) and one.get("store") == "shared" for one in sessions):
+            declared.warnings.append(
+                "php_sessions: the store is shared, and no folder is. "
+                "Put a host into the group storage, or declare ha_web_shares."
+            )
+
+
+def _pools(inventory: Inventory, declared: Declaration) -> list[Any]:
+    """PHP's pools on the web servers that leave the place of sessions to the applications."""
+    pools: list[Any] = []
+    for host in declared.web:
+        with suppress(UnreadableError):
+            own = None if inventory.has(host, "php_sessions") else inventory.read(host, "php_pools")
+            pools += own if isinstance(own, list) else []
+    return pools
+
+
+def open_ports(found: dict[str, Openings], declared: Declaration) -> None:
+    """One opening for all clients of a share at one address of its server."""
+    for share in declared.shares:
+        clients: dict[str, list[str]] = {}
+        for to, source in filter(None, (reached_at(declared, share, client) for client in share.clients)):
+            clients.setdefault(to, []).append(source)
+        for to, own in clients.items():
+            found[share.server].add("storage", share.name, family(to), "tcp", NFS_PORT, sources=own, destinations=[to])
+        if share.version3:
+            for client, protocol, port in product(share.clients, ("tcp", "udp"), NFS3_CLIENT_PORTS):
+                found[client].add("storage", share.name, family(share.server), protocol, port, sources=share.external)
+
+
+def derive(topology: Topology, declared: Declaration) -> None:
+    topology.shares.extend(Share(share.name, share.server, share.mount, share.clients) for share in declared.shares)
+    for name, node in topology.nodes.items():
+        node.exports.extend(exports(declared, name))
+        node.mounts.extend(mounts(declared, name))
