@@ -50,8 +50,12 @@ def _answer(wanted: Wanted, checksum: str | None, units: Mapping[str, Properties
     kind = wanted["kind"]
     if kind == "unit":
         found = units.get(wanted["path"], {})
-        asks = wanted["status"] and found.get("ActiveState") == "active"
-        return {**unit(wanted, found), "lapsed": bool(asks and run(["sh", "-c", wanted["status"]], False)[0])}
+        active = found.get("ActiveState") == "active"
+        return {
+            **unit(wanted, found),
+            "lapsed": bool(active and wanted["status"] and run(["sh", "-c", wanted["status"]], False)[0]),
+            "outdated": bool(active and wanted["watch"] and outdated(wanted["watch"], found[_READ["read_by"]])),
+        }
     if kind in _KINDS:
         return _path(wanted, checksum)
     others = {"absent": _absent, "apt": _packages, "user": _account, "group": _account, "sysctl": _parameters}
@@ -189,6 +193,13 @@ def readers(wanted: Wanted, units: Mapping[str, Properties]) -> Answer:
     # After a clock has been set back, no reload would be late enough.
     unread = [name for name, text in since.items() if text and _seconds(text) < written <= time.time()]
     return {"readers": list(since), "unread": unread}
+
+
+def outdated(folders: Iterable[str], reloaded: str) -> bool:
+    """Tell whether anything in these folders has changed since a reload. After the clock was set back, it may have."""
+    since, now = _seconds(reloaded), time.time()
+    paths = (path for folder in folders for path in glob.iglob(f"{glob.escape(folder)}/**", recursive=True))
+    return since > now or any(os.path.exists(path) and since < os.stat(path).st_ctime <= now for path in paths)
 
 
 def _seconds(timestamp: str) -> float:

@@ -101,6 +101,10 @@ options:
         description: As O(steps[].read_by), for units that read it only when they start.
         type: raw
         version_added: 0.4.0
+      watch:
+        description: Of a unit, folders in which others write too. It is reloaded when anything there has changed.
+        type: raw
+        version_added: 0.5.0
       status:
         description: Of a unit, a command that fails where its work has been undone. Then the unit is reloaded.
         type: str
@@ -203,7 +207,7 @@ _ACTIONS = ("template", "copy", "file", "systemd_service", "apt", "user", "group
 _STEP = {
     **{name: {"type": "dict"} for name in (*_ACTIONS, "vars", "wanted")},
     **{name: {"type": "bool", "default": True} for name in ("when", "present", "diff")},
-    **{name: {"type": "raw"} for name in ("read_by", "restarts")},
+    **{name: {"type": "raw"} for name in ("read_by", "restarts", "watch")},
     **{name: {"type": "str"} for name in ("status", "purge")},
     "secret": {"type": "bool", "default": False, "no_log": False},
     "each": {"type": "list", "elements": "raw"},

@@ -57,6 +57,12 @@ orders:
   returned: success
   type: dict
   sample: {/var/lib/ha-web/track/servers/web/web2: -100000}
+updating:
+  description: The real servers that an update has taken out of the pool.
+  returned: success
+  type: list
+  elements: str
+  version_added: 0.5.0
 """
 
 import stat
@@ -69,6 +75,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._track_files import (
     TrackFileError,
     orders,
     read,
+    state_of,
     refuse_read_only,
     write,
 )
@@ -99,7 +106,9 @@ def run(wanted: Mapping[str, Any], check_mode: bool) -> dict[str, Any]:
         when: "".join(f"{path} {numbers[path]}\n" for path in changed if path in numbers)
         for when, numbers in (("before", before), ("after", after))
     }
-    return {"changed": bool(changed), "orders": own, "diff": diff}
+    servers = (server for service in services for server in service["real_servers"])
+    updating = {server["name"] for server in servers if state_of(after[server["track_file"]]) == "updating"}
+    return {"changed": bool(changed), "orders": own, "updating": sorted(updating), "diff": diff}
 
 
 def main() -> None:

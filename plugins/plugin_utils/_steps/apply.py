@@ -65,7 +65,7 @@ class Applier:
                 self.result["changed_names"].append(step.name)
             for name in answer.get("readers" if changed else "unread", ()):
                 stale[name] = "restarted" if name in step.restarts else stale.get(name, "reloaded")
-            if answer.get("lapsed"):
+            if answer.get("lapsed") or answer.get("outdated"):
                 stale.setdefault(step.name, "reloaded")
             # Packages bring files, users and units.
             if changed and step.kind == "apt" and not self._check:

@@ -24,7 +24,7 @@ ACTIONS = {
     "sysctl": "sysctl_file",
 }
 _FLAGS = ("diff", "present", "secret", "when")
-_MORE = (*_FLAGS, "each", "keep", "purge", "read_by", "restarts", "status", "vars")
+_MORE = (*_FLAGS, "each", "keep", "purge", "read_by", "restarts", "status", "vars", "watch")
 _OF_ROOT = {"owner": "root", "group": "root"}
 # What a role need not say.
 _USUAL: dict[str, dict[str, Any]] = {
@@ -57,6 +57,7 @@ class Step:
     present: bool = True
     read_by: tuple[str, ...] = ()
     restarts: tuple[str, ...] = ()
+    watch: tuple[str, ...] = ()
     status: str = ""
     purge: str = ""
     keep: tuple[str, ...] = ()
@@ -177,7 +178,7 @@ def _action(number: int, declared: Any) -> str:
 
 def _step(action: str, arguments: Mapping[str, Any], declared: Mapping[str, Any]) -> Step:
     more = {key: declared[key] for key in ("secret", "diff", "present", "status", "purge") if key in declared}
-    more |= {key: _several(declared.get(key)) for key in ("read_by", "restarts", "keep")}
+    more |= {key: _several(declared.get(key)) for key in ("read_by", "restarts", "keep", "watch")}
     # Null counts as not given, as for Ansible's own actions.
     given = {key: value for key, value in arguments.items() if value is not None}
     return Step(action, given, dict(declared.get("vars") or {}), **more)
@@ -186,7 +187,7 @@ def _step(action: str, arguments: Mapping[str, Any], declared: Mapping[str, Any]
 def _undone(step: Step) -> Iterator[Step]:
     """Yield what takes a step back. Packages and users stay, and so do the kernel's parameters until the next boot."""
     if step.runs:
-        yield replace(step, arguments={"name": step.name, "state": "stopped", "enabled": False}, status="")
+        yield replace(step, arguments={"name": step.name, "state": "stopped", "enabled": False}, status="", watch=())
     elif step.kind in ("file", "directory", "link", "absent", "sysctl"):
         yield replace(step, action="file", arguments={"path": step.name, "state": "absent"}, purge="")
 

@@ -31,7 +31,13 @@ def question(step: Step, content: bytes | None) -> dict[str, Any]:
     """Return what the module is asked about a step whose file shall hold ``content``, where that is known."""
     readers = {key: {name: unit(name) for name in getattr(step, key)} for key in ("read_by", "restarts")}
     return {
-        "wanted": {**wanted(step, content), **readers, "status": step.status, "purge": step.purge},
+        "wanted": {
+            **wanted(step, content),
+            **readers,
+            "status": step.status,
+            "purge": step.purge,
+            "watch": [*step.watch],
+        },
         "checksum": None if content is None else hashlib.sha256(content).hexdigest(),
     }
 

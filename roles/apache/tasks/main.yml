@@ -8,6 +8,5 @@
   lvs.ha_web.ensure:
     role: "{{ __apache_role }}"
     steps: "{{ __apache_steps }}"
-    reload: false
+    reload: "{{ not __reload_later | default(false) }}"
   register: __apache_done
-  notify: Reload Apache

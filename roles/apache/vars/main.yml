@@ -7,6 +7,7 @@ __apache_steps:
   - template: {src: apache2.conf.j2, dest: /etc/apache2/apache2.conf, validate: /usr/sbin/apache2ctl -t -f %s}
     read_by: apache2
   - systemd_service: {name: apache2, state: started, enabled: true}
+    watch: /etc/apache2
 __apache_role:
   name: apache
   # By its log format the role knows the configuration of a release that kept no record.

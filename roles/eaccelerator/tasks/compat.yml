@@ -10,16 +10,15 @@
   lvs.ha_web.ensure:
     role: "{{ __eaccelerator_role }}"
     steps: "{{ __eaccelerator_compat_steps }}"
-    reload: false
+    reload: &reload "{{ not __reload_later | default(false) }}"
   register: __eaccelerator_done
 
 - name: Write or remove the control page
   lvs.ha_web.ensure:
     role: "{{ __eaccelerator_role }}"
     steps: "{{ __eaccelerator_page_steps }}"
-
-- name: Reload what other roles have changed, so that it can be asked
-  ansible.builtin.meta: flush_handlers
+    reload: *reload
+  register: __eaccelerator_page_done
 
 - name: Ask PHP-FPM
   ansible.builtin.import_tasks: compat/ask.yml
@@ -27,8 +26,8 @@
 - name: Have it serve as declared
   ansible.builtin.include_tasks: compat/serve_again.yml
   when:
-    - not ansible_check_mode and not __web_reloads_later | default(false)
-    - __eaccelerator_done.unread is truthy or __eaccelerator_otherwise is truthy
+    - not ansible_check_mode and not __reload_later | default(false)
+    - __eaccelerator_otherwise is truthy
 
 - name: Have nginx serve the control page
   ansible.builtin.include_tasks: compat/control_proof.yml
@@ -39,5 +38,5 @@
     role: "{{ __eaccelerator_role }}"
     steps: "{{ ([] if waits else __eaccelerator_reloaded_steps) + __eaccelerator_fact_steps }}"
   vars:
-    waits: "{{ __web_reloads_later | default(false) and __eaccelerator_done.unread is truthy }}"
+    waits: "{{ __reload_later | default(false) and __eaccelerator_done.unread is truthy }}"
   when: __eaccelerator_answer is truthy

@@ -110,6 +110,7 @@ __eaccelerator_page_steps:
   - template: {src: users.j2, dest: "{{ __eaccelerator_users }}", group: "{{ __php_web_user }}", mode: "0640"}
     present: "{{ __eaccelerator_port > 0 }}"
     secret: true
+    read_by: nginx
   - template:
       src: control.conf.j2
       dest: "{{ __eaccelerator_snippets }}/eaccelerator.conf"

@@ -8,6 +8,5 @@
   lvs.ha_web.ensure:
     role: "{{ __nginx_role }}"
     steps: "{{ __nginx_steps }}"
-    reload: false
+    reload: "{{ not __reload_later | default(false) }}"
   register: __nginx_done
-  notify: Reload nginx

@@ -16,6 +16,7 @@ __nginx_steps:
   - template: {src: nginx.conf.j2, dest: /etc/nginx/nginx.conf, validate: "{{ __nginx_validate }}"}
     read_by: nginx
   - systemd_service: {name: nginx, state: started, enabled: true}
+    watch: /etc/nginx
 __nginx_role: {name: nginx, marks: [/etc/nginx/ha-web.d], replaces: [/etc/nginx/tls/*]}
 
 # Debian 12 has nginx 1.22, which knows HTTP/2 as a parameter of listen; 1.25 made it a directive.

@@ -8,9 +8,6 @@
   lvs.ha_web.ensure:
     role: "{{ __php_role | lvs.ha_web.footprint(__php_steps) }}"
     steps: "{{ __php_steps.install }}"
-    reload: false
-  register: __php_installed
-  notify: Reload php-fpm
 
 - name: Make room for sessions on the shared storage
   ansible.builtin.include_tasks: shared_sessions.yml
@@ -20,6 +17,5 @@
   lvs.ha_web.ensure:
     role: "{{ __php_role }}"
     steps: "{{ __php_steps.run }}"
-    reload: false
+    reload: "{{ not __reload_later | default(false) }}"
   register: __php_done
-  notify: Reload php-fpm

@@ -4,7 +4,6 @@
 __php_steps:
   install:
     - apt: {name: "{{ __php_packages }}"}
-      read_by: "{{ __php_service_name }}"
     # Who is there already belongs to somebody else.
     - group: {name: "{item[group]}", gid: "{item[gid]}", force: false}
       each: "{{ __php_identities | rejectattr('user', 'eq', __php_web_user) }}"
@@ -43,7 +42,9 @@ __php_steps:
       present: "{{ __php_store == 'shared' }}"
     - systemd_service: {name: ha-web-php-sessions.timer, state: started, enabled: true}
       present: "{{ __php_store == 'shared' }}"
+    # A reload starts the program anew, so it also loads new extensions.
     - systemd_service: {name: "{{ __php_service_name }}", state: started, enabled: true}
+      watch: "{{ __php_directory }}"
 __php_role: {name: php, owns: [/var/log/ha-web-php-*.log*, /var/lib/php/ha-web-sessions]}
 
 __php_versions: {"12": "8.2", "13": "8.4"}

@@ -8,11 +8,12 @@ import json
 import os
 import subprocess
 import sys
+from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.module_utils._step_state import installed, readers, unit
+from ansible_collections.lvs.ha_web.plugins.module_utils._step_state import installed, outdated, readers, unit
 
 REPO = Path(__file__).resolve().parents[4]
 TEMPLATE = (
@@ -201,3 +202,18 @@ def test_packages_that_are_held_or_provided_are_installed() -> None:
         "Package: f\nStatus: install ok half-installed\nVersion: 1\n",
     )
     assert installed("\n".join(entries)) == {"a", "b", "c"}
+
+
+def test_unit_is_outdated_when_a_watched_folder_has_changed(tmp_path: Path) -> None:
+    def reloaded(offset: float) -> str:
+        return datetime.fromtimestamp(newest + offset, timezone.utc).strftime("%a %Y-%m-%d %H:%M:%S.%f UTC")
+
+    (tmp_path / "conf.d").mkdir()
+    (tmp_path / "conf.d/dangling").symlink_to("nowhere")
+    (tmp_path / "conf.d/theirs.conf").write_text("")
+    newest = max(path.stat().st_ctime for path in (tmp_path / "conf.d", tmp_path / "conf.d/theirs.conf"))
+    assert outdated([str(tmp_path)], reloaded(-1))
+    assert not outdated([str(tmp_path)], reloaded(0.00001))
+    assert not outdated([str(tmp_path / "missing")], reloaded(-1))
+    # The clock was set back.
+    assert outdated([str(tmp_path)], reloaded(3600))
