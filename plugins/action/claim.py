@@ -12,6 +12,7 @@ from typing import Any
 from ansible import constants
 from ansible.plugins.action import ActionBase
 
+from ..plugin_utils._ansible_private import remote_shell
 from ..plugin_utils._run import has_ended, this_run
 
 
@@ -26,7 +27,7 @@ class ActionModule(ActionBase):
         if result.get("holder") and has_ended(result["holder"]):
             given["ended"] = result["holder"]["id"]
             result = self._execute_module("lvs.ha_web.claim", given, task_vars=task_vars)
-        self._remove_tmp_path(self._connection._shell.tmpdir)
+        self._remove_tmp_path(remote_shell(self._connection).tmpdir)
         if result.get("failed"):
             # A broken director keeps nobody from deploying.
             host, why = self._task.delegate_to, result.get("msg", "")

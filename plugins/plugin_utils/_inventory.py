@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The door between Ansible's variables and the topology, which knows nothing of Ansible."""
+"""The adapter between Ansible's variables and the topology, which does not import Ansible."""
 
 from __future__ import annotations
 
@@ -14,6 +14,7 @@ from typing import Any
 from ansible.errors import AnsibleFilterError
 from ansible.template import Templar
 
+from ._ansible_private import data_loader, raw_variables
 from ._topology.build import build_all
 from ._topology.declared.inventory import Inventory, UnreadableError
 from ._topology.model import TopologyError
@@ -22,14 +23,14 @@ Written = Callable[[str], Mapping[str, Any]]
 
 
 def as_written(hostvars: Mapping[str, Any]) -> Written:
-    """Return what gives a host's variables before any template; to collect them takes long."""
-    return lru_cache(maxsize=None)(getattr(hostvars, "raw_get", hostvars.__getitem__))
+    """Return a cached reader of a host's untemplated variables; collecting them is slow."""
+    return lru_cache(maxsize=None)(raw_variables(hostvars))
 
 
 def inventory(
     hostvars: Mapping[str, Any], groups: Mapping[str, Sequence[str]], written: Written | None = None
 ) -> Inventory:
-    """Collect a host's variables once, and template a list or mapping once that hosts share, in the eyes of the first.
+    """Collect each host's variables once, and template a shared list or mapping once, as the first host sees it.
 
     Both would otherwise be done for every variable of every host, which takes minutes with a few hundred of them.
     """
@@ -38,7 +39,7 @@ def inventory(
     @cache
     def templar(host: str) -> Templar:
         """See what the host's tasks see; what hostvars has of a host sees no hostvars."""
-        return Templar(getattr(hostvars, "_loader", None), {**variables(host), "hostvars": hostvars})
+        return Templar(data_loader(hostvars), {**variables(host), "hostvars": hostvars})
 
     shared: dict[str, tuple[Any, Any]] = {}
 
@@ -75,7 +76,7 @@ def topologies(
 
 @cache
 def resolve(name: str) -> str:
-    """Return the address that this machine knows for a name, one of IPv4 first; one of its own says nothing."""
+    """Resolve a name on the controller, preferring IPv4 and ignoring loopback addresses."""
     try:
         answers = {str(answer[4][0]) for answer in socket.getaddrinfo(name, None)}
     except (OSError, UnicodeError):

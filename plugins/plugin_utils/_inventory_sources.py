@@ -12,10 +12,10 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 import yaml
-from ansible.inventory.manager import IGNORED
 from ansible.utils.path import unfrackpath
 
 from ..module_utils._problems import Problem
+from ._ansible_private import ignored_in_inventory, inventory_sources
 
 _YAML = (".yml", ".yaml", ".json")
 _UTF16 = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
@@ -53,12 +53,9 @@ def unread(hostvars: Mapping[str, Any]) -> list[Problem]:
 
     In a directory other files may lie beside the inventory: there only YAML that is broken counts.
     """
-    manager = getattr(hostvars, "_inventory", None)
-    if manager is None:
-        return []
-    read = manager._inventory.processed_sources
+    sources, read = inventory_sources(hostvars)
     problems = []
-    for source in manager._sources:
+    for source in sources:
         name = source if "," in source else unfrackpath(source, follow=False)
         if not any(f"{file}/".startswith(f"{name}/") for file in read):
             problems += without_hosts(name)
@@ -72,7 +69,7 @@ def _files(path: Path) -> Iterator[Path]:
     """Of a directory those that Ansible looks at."""
     if path.is_dir():
         for name in sorted(os.listdir(path)):
-            if not IGNORED.search(os.fsencode(name)):
+            if not ignored_in_inventory(os.fsencode(name)):
                 yield from _files(path / name)
     else:
         yield path
