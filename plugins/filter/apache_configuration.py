@@ -39,30 +39,10 @@ _value:
   type: dict
 """
 
-from collections.abc import Callable, Mapping
-from dataclasses import asdict
+from collections.abc import Callable
 from typing import Any
 
-from ..plugin_utils import _apache
-from ..plugin_utils._fields import whole
-from ..plugin_utils._inventory import plain
-
-
-def apache_configuration(values: Mapping[str, Any]) -> dict[str, Any]:
-    read = plain(values)
-    hosts, _problems = _apache.read(read)
-    site = _apache.endpoint(_apache.LOOPBACK, whole(read.get("port")) or 8080)
-    over_tls = _apache.endpoint(_apache.LOOPBACK, port) if (port := whole(read.get("tls_port"))) else ""
-    endpoints = [[host.endpoint, *([over_tls] if over_tls and host.endpoint == site else [])] for host in hosts]
-    return {
-        "listen": list(dict.fromkeys(one for listed in endpoints for one in listed)),
-        "over_tls": over_tls,
-        "virtual_hosts": [
-            {**asdict(host), "endpoint": host.endpoint, "endpoints": listed} for host, listed in zip(hosts, endpoints)
-        ],
-        "mpm": _apache.mpm(read.get("mpm")),
-        "pools": {host.php_pool: host.php_socket for host in hosts if host.php_pool},
-    }
+from ..plugin_utils._apache.role import apache_configuration
 
 
 class FilterModule:

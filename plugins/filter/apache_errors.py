@@ -66,27 +66,10 @@ _value:
   type: str
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable
 from typing import Any
 
-from ..module_utils._problems import report
-from ..plugin_utils import _apache
-from ..plugin_utils._inventory import plain
-
-
-def apache_errors(
-    values: Mapping[str, Any],
-    removed: Sequence[str] = (),
-    listeners: Sequence[Mapping[str, Any]] = (),
-    found: str = "",
-) -> str:
-    hosts, problems = _apache.read(plain(values))
-    problems = [*_apache.removed(removed), *problems]
-    if not problems:
-        own = {f"apache_{name}": int(values.get(name) or 0) for name in _apache.OWN_PORTS}
-        problems += _apache.taken(hosts, own, plain(listeners))
-        problems += _apache.occupied(hosts, own, found)
-    return report(problems, "the settings of Apache", "nothing was changed") if problems else ""
+from ..plugin_utils._apache.role import apache_errors
 
 
 class FilterModule:

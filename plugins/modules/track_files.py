@@ -75,8 +75,8 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._track_files import (
     TrackFileError,
     orders,
     read,
-    state_of,
     refuse_read_only,
+    state_of,
     write,
 )
 from ansible_collections.lvs.ha_web.plugins.module_utils._track_paths import STANDBY

@@ -12,7 +12,8 @@ from functools import cache
 from typing import Any
 
 from ._inventory import Written
-from ._roles import GROUPS, ROLES, specifications
+from ._role import ROLES, specifications
+from ._roles import GROUPS
 from ._suggestions import meant
 from ._topology.declared.services import SERVICE_KEYS
 from ._topology.tiers import INVENTORY_GROUPS

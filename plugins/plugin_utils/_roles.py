@@ -8,11 +8,12 @@ from __future__ import annotations
 import re
 import stat
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from functools import cache
+from contextlib import suppress
+from importlib import import_module
 from pathlib import Path
+from types import ModuleType
 from typing import Any
 
-import yaml
 from ansible.errors import AnsibleError, AnsibleTemplateSyntaxError, AnsibleUndefinedVariable
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible.parsing.dataloader import DataLoader
@@ -22,11 +23,21 @@ from ..module_utils._problems import report
 from ._fields import Entry, Problems
 from ._inventory import plain, untemplated
 from ._nginx.sites import tls_ports
+from ._role import ROLES, Role, UnavailableError, role_file, specifications
 from ._topology.declared.fields import names
 from ._topology.declared.routers import PREEMPT_DELAYS
 from ._topology.tiers import TIERS, roles
 
-ROLES = Path(__file__).parents[2] / "roles"
+
+def _modules() -> Iterator[tuple[str, ModuleType]]:
+    for role in ROLES.iterdir():
+        for name in (f"_{role.name}", f"_{role.name}/role"):
+            if (Path(__file__).parent / f"{name}.py").exists():
+                yield role.name, import_module(f".{name.replace('/', '.')}", __package__)
+
+
+# Imported here and not on demand: a filter imports this file in Ansible's main process, so every task inherits them.
+MODULES = dict(_modules())
 # The tiers that have each role.
 GROUPS = {role: tuple(tier for tier in TIERS if role in roles([tier])) for role in roles(TIERS, applications=False)}
 # When a role looks at its __ROLE_errors.
@@ -37,7 +48,7 @@ _WHEN = {
 }
 # In place of what roles ask their hosts: answers that stand against nothing.
 _UNASKED = {
-    **{name: {"stdout": ""} for name in ("__apache_found", "__firewall_there", "__ipvsadm_keepalived")},
+    **{name: {"stdout": ""} for name in ("__firewall_there", "__ipvsadm_keepalived")},
     "__eaccelerator_asked": {"skipped": True},
     "__php_packages": [],
     "__php_version": trust_as_template("{{ php_version | string or __php_versions.values() | first }}"),
@@ -45,6 +56,7 @@ _UNASKED = {
 # Neither a fact nor anything else that a run defines on its way.
 _NEVER_DEFINED = re.compile(r"'(?!ansible_|role_|packages_|ha_web_topology|__)\w+' is undefined")
 _PERSONAL = ("ha_web_topology", "ha_web_address", "ha_web_address6", "ha_web_management_address")
+_CHECK_THEIR_LISTS = ("apache", "eaccelerator", "firewall", "ipvsadm", "monitor", "nginx", "php")
 _FORMS = {
     "bool": "true or false",
     "int": "a whole number, without a unit",
@@ -53,12 +65,6 @@ _FORMS = {
     "list of dict": "a list of mappings, [{key: value}]",
     "list of int": "a list of numbers",
 }
-
-
-@cache
-def _file(role: str, name: str) -> Mapping[str, Any]:
-    path = ROLES / role / f"{name}.yml"
-    return DataLoader().load_from_file(str(path), trusted_as_template=True) or {} if path.exists() else {}
 
 
 def refusals(
@@ -90,8 +96,9 @@ class _Host:
         self._roles = [
             role for role, its in GROUPS.items() if role not in off and any(name in groups.get(one, ()) for one in its)
         ]
-        defaults = [_file(role, "defaults/main") for role in self._roles]
-        layers = [*defaults, own, *(_file(role, "vars/main") for role in self._roles), _UNASKED]
+        defaults = [role_file(role, "defaults/main") for role in self._roles]
+        layers = [*defaults, own, *(role_file(role, "vars/main") for role in self._roles), _UNASKED]
+        layers.append({"inventory_hostname": name})
         self._templar = Templar(loader, {key: value for layer in layers for key, value in layer.items()})
 
     def reports(self, wanted: Sequence[str], known: dict[tuple[str, str], str]) -> Iterator[str]:
@@ -101,14 +108,21 @@ class _Host:
         node = self._topology["nodes"].get(self._name, {}) if self._topology else {}
         alike = repr([self._values, *(node.get(key) for key in ("listeners", "mounts", "unstated"))])
         for role in typed:
+            module: Any = MODULES.get(role)
+            # The role itself reports what cannot be known yet.
+            with suppress(UnavailableError):
+                if self._topology and hasattr(module, "check_cluster"):
+                    module.check_cluster(Role(role, self._templar), problems)
+            with suppress(UnavailableError):
+                if hasattr(module, "configure") and (errors := module.configure(Role(role, self._templar))["errors"]):
+                    yield errors
             if (role, alike) not in known:
-                looks = f"__{role}_errors" in _file(role, "vars/main") and (
-                    role not in _WHEN or self._value(_WHEN[role])
-                )
+                old = not hasattr(module, "configure") and f"__{role}_errors" in role_file(role, "vars/main")
+                looks = old and (role not in _WHEN or self._value(_WHEN[role]))
                 known[role, alike] = self._value(f"__{role}_errors") if looks else ""
             if known[role, alike]:
                 yield known[role, alike]
-            if self._topology and role in _MORE:
+            if self._topology and role in _MORE and not hasattr(module, "check_cluster"):
                 _MORE[role](problems, self._value, self._topology, self._name)
         if problems.found:
             yield report(list(dict.fromkeys(problems.found)), "the variables of roles", "nothing was changed")
@@ -149,7 +163,7 @@ class _Host:
 def _unlisted(role: str, option: Mapping[str, Any], value: Any) -> bool:
     """Ansible's check makes a list or mapping of a string, and then gives the role the string."""
     mappings = "dict" in (option.get("type"), option.get("elements"))
-    unchecked = "elements" in option and f"__{role}_errors" not in _file(role, "vars/main")
+    unchecked = "elements" in option and role not in _CHECK_THEIR_LISTS
     return isinstance(value, str) and bool(value) and (mappings or unchecked)
 
 
@@ -159,13 +173,6 @@ def _form(option: Mapping[str, Any]) -> str:
     kind = " of ".join(option[key] for key in ("type", "elements") if key in option)
     keys = f", with the keys {names(option['options'])}" if "options" in option else ""
     return _FORMS.get(kind, "a list, [...]" if "elements" in option else "a string") + keys
-
-
-@cache
-def specifications(role: str) -> dict[str, Any]:
-    """Return a role's entry points. The loader in C is ten times as fast, where PyYAML has it."""
-    text = (ROLES / role / "meta/argument_specs.yml").read_text(encoding="utf-8")
-    return dict(yaml.load(text, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))["argument_specs"])
 
 
 _Value = Callable[[str], Any]

@@ -9,7 +9,7 @@ from itertools import combinations
 from typing import Any
 
 from ...module_utils._application.model import GATES, HOMES, Application, is_below
-from .._apache import SERVER_NAME
+from .._apache.hosts import SERVER_NAME
 from .._fields import Entry, Problems, entries, quote, quote_name
 
 VARIABLE = "ha_web_applications"

@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from .._apache import shared
+from .._apache.hosts import shared
 from .model import Declaration, Site
 from .pools import APACHE, STORAGE
 

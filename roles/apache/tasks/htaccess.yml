@@ -4,7 +4,7 @@
 # Ansible shows a warning once, however many servers give it.
 - name: Look for .htaccess files that deny access and have no effect
   lvs.ha_web.htaccess_info:
-    virtual_hosts: "{{ __apache_searched }}"
-    writable: "{{ __apache_wishes.shares }}"
+    virtual_hosts: "{{ __apache.searched }}"
+    writable: "{{ __apache.writable }}"
     nginx_files: "{{ nginx_apache_files | default(omit) if __apache_own_nginx_files else omit }}"
   register: __apache_htaccess

@@ -2,15 +2,20 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 # Apache tests its configuration without opening a port, and would end at the reload.
-- name: See who listens at which port
+- name: List listening TCP ports
   ansible.builtin.command:
     argv: [ss, --no-header, --listening, --tcp, --numeric, --processes]
-  register: __apache_found
+  register: __apache_listening
   changed_when: false
   check_mode: false
 
-- name: Stop where virtual hosts are wrong, or others have their ports
+- name: Compute Apache's configuration
+  ansible.builtin.set_fact:
+    __apache: "{{ lookup('lvs.ha_web.role', 'apache', listening=__apache_listening.stdout) }}"
+  no_log: true
+
+- name: Check that Apache's settings are valid and its ports are free
   ansible.builtin.assert:
-    that: __apache_errors | length == 0
-    fail_msg: "{{ __apache_errors }}"
+    that: not __apache.errors
+    fail_msg: "{{ __apache.errors }}"
     quiet: true

@@ -28,32 +28,7 @@ __apache_access_directives:
 __apache_health_path: /health
 __apache_trusted: "{{ ['127.0.0.1', '::1'] + apache_trusted_proxies }}"
 
-__apache_wishes:
-  port: "{{ apache_port }}"
-  document_root: "{{ apache_document_root }}"
-  allow_override: "{{ apache_allow_override }}"
-  virtual_hosts: "{{ apache_virtual_hosts
-    | lvs.ha_web.with_applications('virtual_hosts', ha_web_applications | default([])) }}"
-  mpm: "{{ apache_mpm }}"
-  modules: "{{ apache_modules }}"
-  trusted_proxies: "{{ apache_trusted_proxies }}"
-  status_port: "{{ apache_status_port }}"
-  request_time: "{{ ha_web_request_time | default(60) }}"
-  tls_port: "{{ apache_tls_port }}"
-  pools: "{{ php_pools | default(none) }}"
-  shares: "{{ __apache_node.mounts | default([]) | map(attribute='path')
-    | lvs.ha_web.with_applications('written', ha_web_applications | default([])) }}"
-  applications: "{{ [] | lvs.ha_web.with_applications('names', ha_web_applications | default([])) }}"
-# Without a topology, nothing is known of virtual services and shared storage.
-__apache_node: "{{ ha_web_topology.nodes[inventory_hostname] | default({}) }}"
-__apache_listeners: "{{ __apache_node.listeners | default([]) }}"
-__apache_removed: "{{ q('ansible.builtin.varnames', '^apache_php_socket$') }}"
-__apache_errors: "{{ __apache_wishes
-  | lvs.ha_web.apache_errors(__apache_removed, __apache_listeners, __apache_found.stdout) }}"
-__apache_configured: "{{ __apache_wishes | lvs.ha_web.apache_configuration }}"
-# Not env and the like, which may hold secrets.
-__apache_searched: "{{ __apache_configured.virtual_hosts | map('dict2items') | map('selectattr', 'key', 'in',
-  ['name', 'document_root', 'aliases', 'allow_override', 'access', 'access_only', 'no_php', 'php_socket',
-  'root_scripts_only']) | map('items2dict') }}"
+# For the other entry points. preflight.yml replaces it with a fact, so that a run computes it once.
+__apache: "{{ lookup('lvs.ha_web.role', 'apache') }}"
 # Where the play has the role nginx, the variable may be its default, which follows access and allow_override.
 __apache_own_nginx_files: "{{ __nginx_role is undefined or 'nginx_apache_files' in hostvars[inventory_hostname] }}"

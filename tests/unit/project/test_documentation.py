@@ -17,7 +17,8 @@ from ansible_collections.lvs.ha_web.plugins.filter.firewall_errors import firewa
 from ansible_collections.lvs.ha_web.plugins.filter.monitor_errors import monitor_errors
 from ansible_collections.lvs.ha_web.plugins.filter.nginx_errors import nginx_errors
 from ansible_collections.lvs.ha_web.plugins.filter.php_errors import php_errors
-from ansible_collections.lvs.ha_web.plugins.plugin_utils import _apache, _eaccelerator, _firewall, _monitor, _php
+from ansible_collections.lvs.ha_web.plugins.plugin_utils import _eaccelerator, _firewall, _monitor, _php
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._apache import hosts as _apache
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._nginx import pools, sites
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.declared import (
     checks,

@@ -43,7 +43,7 @@ def apache(**values: Any) -> str:
     return _render(
         "apache",
         "apache2.conf.j2",
-        __apache_configured=apache_configuration(wishes),
+        __apache=apache_configuration(wishes),
         __apache_modules=_yaml("apache", "vars/main.yml")["__apache_modules"],
         __apache_access_directives=_yaml("apache", "vars/main.yml")["__apache_access_directives"],
         __apache_health_path="/health",

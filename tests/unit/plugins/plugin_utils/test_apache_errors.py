@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from ansible_collections.lvs.ha_web.plugins.filter.apache_configuration import apache_configuration
 from ansible_collections.lvs.ha_web.plugins.filter.apache_errors import apache_errors
-from ansible_collections.lvs.ha_web.plugins.plugin_utils import _apache
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._apache import hosts as _apache
 
 EXAMPLE = "{name: api, port: 8082, php_pool: api}"
 SITE: dict[str, Any] = {"name": "site"}

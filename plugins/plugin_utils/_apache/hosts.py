@@ -9,9 +9,9 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from ..module_utils._problems import Problem
-from ._fields import PORTS, REQUEST_TIME, Entry, Problems, entries, escaped, mappings, quote, quote_name, whole
-from ._php import SOCKET
+from ...module_utils._problems import Problem
+from .._fields import PORTS, REQUEST_TIME, Entry, Problems, entries, escaped, mappings, quote, quote_name, whole
+from .._php import SOCKET
 
 VIRTUAL_HOST_KEYS = (
     *("name", "server_names", "address", "port", "document_root", "directory_index", "front_controller"),
@@ -119,7 +119,7 @@ def read(values: Mapping[str, Any]) -> tuple[list[VirtualHost], list[Problem]]:
     return hosts, problems.found
 
 
-def removed(names: Collection[str]) -> Iterator[Problem]:
+def obsolete(names: Collection[str]) -> Iterator[Problem]:
     """Variables of earlier versions that somebody still sets."""
     if "apache_php_socket" in names:
         yield Problem(
