@@ -5,12 +5,12 @@
 #   write_to  the file to write, which must not exist yet; a relative path starts where you run Ansible
 #   read_from where each director has its configuration, by default keepalived's or else ldirectord's usual place
 ---
-- name: Directors as they are
+- name: Read the existing directors
   hosts: "{{ groups | lvs.ha_web.all_hosts(ansible_inventory_sources) }}"
   gather_subset: ["!all", "!min", network]
   any_errors_fatal: true
   tasks:
-    - name: Stop where nobody says where to write, or something is there
+    - name: Check that write_to names a new file
       ansible.builtin.assert:
         that: named and target is not link_exists
         fail_msg: >-
@@ -23,7 +23,7 @@
         target: "{{ write_to | lvs.ha_web.controller_path }}"
 
     # A password of VRRP may stand in it.
-    - name: Read their configuration
+    - name: Read the configuration of keepalived or ldirectord
       ansible.builtin.shell: |
         for file in {{ read_from | default(usual) }}; do
           test ! -s "$file" || exec cat "$file"
@@ -38,19 +38,19 @@
       vars:
         usual: /etc/keepalived/keepalived.conf /etc/ha.d/ldirectord.cf /etc/ldirectord.cf
 
-    - name: Stop where there is none
+    - name: Check that a configuration was found
       ansible.builtin.assert:
         that: adopt_read.rc == 0
         fail_msg: >-
           {{ inventory_hostname }} has no configuration of keepalived or ldirectord. Name its file: -e read_from=...
         quiet: true
 
-    - name: Find its addresses
+    - name: Record the director's addresses
       ansible.builtin.set_fact:
         adopt_addresses: "{{ [ansible_facts.default_ipv4.address | default(''),
           ansible_facts.default_ipv6.address | default('')] | select }}"
 
-- name: Inventory
+- name: Generate the inventory
   hosts: localhost
   connection: local
   gather_facts: false
@@ -80,18 +80,18 @@
       failed_when: false
       no_log: true
 
-    - name: Stop where it was not written
+    - name: Check that the inventory was written
       ansible.builtin.assert:
         that: adopt_written is changed
         fail_msg: "{{ adopt_file }} was not written: {{ adopt_written.msg | default('it exists already') }}"
         quiet: true
 
-    - name: Say what to do next
+    - name: Show the next steps
       ansible.builtin.debug:
-        msg: "{{ told | lvs.ha_web.readable }}"
+        msg: "{{ report | lvs.ha_web.readable }}"
       vars:
         done: "{{ 'would be written' if ansible_check_mode else 'is written' }}"
-        told: |
+        report: |
           {{ adopt_file }} {{ done }}. What could not be carried over: {{ adopted.left | length }}
           {% for one in adopted.left %}
             {{ one }}

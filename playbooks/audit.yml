@@ -6,94 +6,74 @@
 #   audit_certificate_days: a certificate that ends sooner is a finding (14)
 #   audit_clock_offset: a clock that is further from the controller's is a finding, in seconds (1)
 ---
-- name: Check the topology before any host is touched
+- name: Validate the topology
   ansible.builtin.import_playbook: plays/topology.yml
   tags: [always]
 
-- name: Read every node
+- name: Audit all nodes
   hosts: "{{ groups | lvs.ha_web.cluster_groups }}"
   gather_facts: false
   # The others are audited all the same.
   ignore_unreachable: true
-  # Modules unpack themselves there, also where the disk takes nothing.
+  # Modules are unpacked in memory, so a full disk does not stop them.
   environment: {TMPDIR: /dev/shm}
   vars:
-    audit_monitored: "{{ ha_web_topology.monitor.enabled }}"
-    audit_serves: "{{ 'web' in group_names }}"
-    audit_real: "{{ audit_serves or 'ha_web_servers' in group_names }}"
-    audit_exports: "{{ ha_web_topology.nodes[inventory_hostname].exports | length > 0 }}"
-    # Which roles a node has.
-    audit_has:
-      packages: "{{ audit_directs or audit_real or audit_exports or ha_web_firewall | default(false) | bool }}"
-      firewall: true
-      ipvsadm: "{{ audit_directs }}"
-      handover: "{{ audit_directs }}"
-      keepalived: "{{ audit_directs }}"
-      nfs: "{{ audit_real or 'storage' in group_names }}"
-      php: "{{ audit_serves }}"
-      apache: "{{ audit_serves }}"
-      nginx: "{{ audit_serves }}"
-      eaccelerator: "{{ audit_serves }}"
-      application: "{{ audit_serves and ha_web_applications | default([], true) | length > 0 }}"
-      realserver: "{{ audit_real }}"
-      exporter: "{{ audit_monitored }}"
-      monitor: "{{ audit_monitored and (audit_directs or 'monitor' in group_names) }}"
+    audit_node: "{{ ha_web_topology.nodes[inventory_hostname] | default({'roles': [], 'exports': []}) }}"
+    audit_keeper: "{{ audit_node.roles | intersect(['ipvsadm', 'realserver']) or audit_node.exports
+      or ha_web_firewall | default(false) | bool }}"
     # Nothing is installed, so nothing need be known of packages.
     packages_installed: {}
-    audit_directs: "{{ inventory_hostname in ha_web_topology.groups.directors }}"
   tasks:
-    - name: Gather what the roles' templates need
+    - name: Gather facts
       ansible.builtin.setup:
         gather_subset: ["!all", "!min", distribution, network, platform]
       register: audit_facts
       failed_when: false
 
-    - name: Leave out who cannot be reached
+    - name: Skip unreachable hosts
       ansible.builtin.meta: end_host
       when: audit_facts.ansible_facts is not defined
 
-    - name: Know the monitor's secret, which stands in files of several roles
+    - name: Load the monitor's secret
       ansible.builtin.include_role:
         name: lvs.ha_web.monitor
         tasks_from: credentials
-      when: audit_monitored
+      when: ha_web_topology.monitor.enabled
 
-    - name: Ask each role what a node has
+    - name: Audit each role
       ansible.builtin.include_tasks: tasks/audit_role.yml
-      loop: "{{ audit_has | list }}"
-      when: audit_has[audit_role]
+      loop: "{{ audit_node.roles + (['packages'] if audit_keeper else []) }}"
       loop_control:
         loop_var: audit_role
 
-    - name: Listen who speaks VRRP
+    - name: Listen for VRRP adverts
       lvs.ha_web.vrrp_info:
         interface: "{{ item }}"
         seconds: "{{ [1.0, 3.5 * (ha_web_topology.virtual_routers | map(attribute='advert_int_s') | max)] | max }}"
       loop: "{{ audit_roles.keepalived.interfaces | default([]) }}"
       register: audit_heard
       failed_when: false
-      when: audit_directs
 
-    - name: Read the kernel's table
+    - name: Read the IPVS table
       lvs.ha_web.ipvs_info:
         statistics: false
       register: audit_table
       failed_when: false
-      when: audit_directs
+      when: "'ipvsadm' in audit_node.roles"
 
-    - name: Read all else
+    - name: Read files, units, addresses and certificates
       lvs.ha_web.audit_info: "{{ audit_roles | default({}) | lvs.ha_web.audit_questions }}"
       register: audit_read
       failed_when: false
       # Secrets may stand in the files.
       no_log: true
 
-- name: What the audit found
+- name: Report the findings
   # Not localhost, which a limit would leave out.
   hosts: all
   gather_facts: false
   tasks:
-    - name: Hold what was read against what is declared
+    - name: Compare the nodes with the inventory
       ansible.builtin.set_fact:
         audit_result: "{{ hostvars | lvs.ha_web.audit_findings(audited, ha_web_topology.groups,
           audit_certificate_days | default(14), audit_clock_offset | default(1)) }}"
@@ -103,12 +83,12 @@
       run_once: true
 
     # First: a full disk keeps nobody from reading it.
-    - name: Tell it
+    - name: Show the report
       ansible.builtin.debug:
         msg: "{{ audit_result | lvs.ha_web.audit_report | lvs.ha_web.readable }}"
       run_once: true
 
-    - name: Write it for machines
+    - name: Write the report as JSON
       ansible.builtin.copy:
         content: "{{ audit_result | to_nice_json }}\n"
         dest: "{{ audit_json | lvs.ha_web.controller_path }}"
@@ -121,7 +101,7 @@
       when: audit_json is defined
 
     # Where the page is at work: its service has made the directory.
-    - name: Write it for the page
+    - name: Publish the report to the monitor
       ansible.builtin.copy:
         content: "{{ audit_result | to_nice_json }}\n"
         dest: /var/lib/ha-web-monitor/audit.json
@@ -137,7 +117,7 @@
       changed_when: false
       when: (hostvars[item].audit_read.units | default({}))['ha-web-monitor'].ActiveState | default('') == 'active'
 
-    - name: Fail where anything was found
+    - name: Fail if there are findings
       ansible.builtin.fail:
         msg: "{{ number }} finding{{ (number == '1') | ternary('', 's') }}"
       vars:

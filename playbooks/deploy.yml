@@ -5,12 +5,12 @@
 #   back            true for the release before
 #   return_timeout  seconds to wait for a server that is lost on the way
 ---
-- name: Check the topology before any host is touched
+- name: Validate the topology
   ansible.builtin.import_playbook: plays/topology.yml
   vars:
     works_on: "{{ ha_web_topology.groups.web }}"
 
-- name: Release
+- name: Deploy releases
   hosts: "{{ ['web'] | select('in', groups) }}"
   gather_facts: false
   vars:
@@ -19,7 +19,7 @@
     deploy_back: "{{ back | default(false) | string | lower in ('true', 'yes') }}"
     deploy_missing: "{{ ha_web_topology.groups.web | reject('in', ansible_play_hosts) | join(', ') }}"
   tasks:
-    - name: Stop where it is not clear what to do
+    - name: Check the arguments
       ansible.builtin.fail:
         msg: "{{ refusals[0].words }} Nothing was changed."
       run_once: true
@@ -41,34 +41,34 @@
             words: The limit leaves out {{ deploy_missing }}, and all web servers switch together. Run it without.
 
     # Else Ansible would take a server with a full disk for one that is off.
-    - name: See whether its disk takes anything
-      ansible.builtin.raw: "{{ lookup('ansible.builtin.file', 'room.sh') }}"
+    - name: Test the disk
+      ansible.builtin.raw: "{{ lookup('ansible.builtin.file', 'check_disk.sh') }}"
       register: deploy_room
       changed_when: false
       failed_when: false
 
-    - name: Stop where one does not
+    - name: Fail if a disk is not writable
       ansible.builtin.fail:
         msg: "{{ deploy_room.stdout | trim }}"
       any_errors_fatal: true
       when: deploy_room.rc | default(0) != 0
 
-    - name: Keep other runs out
+    - name: Claim the cluster
       ansible.builtin.import_tasks: tasks/claim.yml
 
     - name: Release the applications
       block:
-        - name: Release them one after the other
+        - name: Deploy each application's release
           ansible.builtin.include_role:
             name: lvs.ha_web.application
           vars:
             application_release: "{{ deploy_back | ternary('former', 'new') }}"
             application_names: "{{ deploy_names }}"
       always:
-        - name: Let other runs in
-          ansible.builtin.import_tasks: tasks/unclaim.yml
+        - name: Release the claim
+          ansible.builtin.import_tasks: tasks/release_claim.yml
 
-    - name: Warn of folders that an .htaccess should protect
+    - name: Warn of .htaccess files that have no effect
       ansible.builtin.include_role:
         name: lvs.ha_web.apache
         tasks_from: htaccess
@@ -76,53 +76,53 @@
         # Nothing is installed here.
         packages_installed: {}
 
-    - name: Wait for servers that were lost on the way
-      ansible.builtin.include_tasks: tasks/await_lost.yml
+    - name: Wait for servers that were lost during the release
+      ansible.builtin.include_tasks: tasks/wait_for_lost_servers.yml
       when: deploy_missing | length > 0 and return_timeout | default(300) | int > 0
 
-    - name: Say who is missing
+    - name: List the servers that missed the release
       ansible.builtin.debug:
         msg: >-
-          NOT DONE: {{ deploy_missing }}. Who has missed a release stays out of the pool. When it is back, run
+          NOT DONE: {{ deploy_missing }}. A server that missed a release stays out of the pool. When it is back, run
           lvs.ha_web.site --tags application.
       run_once: true
       when: deploy_missing | length > 0 and 'ha_web_returned' not in groups
 
-    - name: Go on with those that have returned
+    - name: Continue with the servers that have returned
       when: "'ha_web_returned' in groups"
       block:
         # Only the play that has lost a host can forget it for good.
-        - name: Forget that they were lost
+        - name: Clear the errors of the returned servers
           ansible.builtin.meta: clear_host_errors
 
         # Or they would go on with the step after the one that they have missed.
         - name: End the release
           ansible.builtin.meta: end_play
 
-- name: Servers that have returned
+- name: Update the servers that have returned
   hosts: "{{ ['ha_web_returned'] | select('in', groups) }}"
   gather_facts: false
   vars:
     deploy_known: *known
   tasks:
-    - name: Wait until it has booted
+    - name: Wait for the boot to finish
       ansible.builtin.command: timeout 300 systemctl is-system-running --wait
       changed_when: false
       # A failed unit may be anybody's. The health checks decide.
       failed_when: false
 
-    - name: Keep other runs out
+    - name: Claim the cluster
       ansible.builtin.import_tasks: tasks/claim.yml
 
-    - name: Give it the releases that the others have
+    - name: Deploy the releases that the other servers have
       ansible.builtin.include_role:
         name: lvs.ha_web.application
       vars:
         application_names: *names
 
-    - name: Put it back into the pool
-      ansible.builtin.include_tasks: tasks/restore.yml
+    - name: Enable the server
+      ansible.builtin.include_tasks: tasks/enable.yml
       when: deploy_has_left
 
-    - name: Let other runs in
-      ansible.builtin.import_tasks: tasks/unclaim.yml
+    - name: Release the claim
+      ansible.builtin.import_tasks: tasks/release_claim.yml

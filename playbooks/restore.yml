@@ -4,31 +4,31 @@
 #   ansible-playbook lvs.ha_web.restore -e node=web2
 # With -e weight=3 a server gets that weight in place of the declared one, until the next restore.
 ---
-- name: Check the topology before any host is touched
+- name: Validate the topology
   ansible.builtin.import_playbook: plays/topology.yml
   tags: [always]
   vars:
-    together: true
+    multiple_clusters: true
     works_on: "{{ node | default('') | split(',') | map('trim') }}"
 
-- name: Check what is wanted
+- name: Check the arguments
   hosts: all
   gather_facts: false
   tasks:
-    - name: Look at the names
-      ansible.builtin.import_tasks: tasks/check_nodes.yml
+    - name: Check the node names
+      ansible.builtin.import_tasks: tasks/check_node_names.yml
 
-- name: Restore, one after the other
+- name: Restore servers one at a time
   hosts: "{{ node | default('nobody') }}"
   gather_facts: false
   serial: 1
   any_errors_fatal: true
-  # Modules unpack themselves there, also where the disk takes nothing.
+  # Modules are unpacked in memory, so a full disk does not stop them.
   environment: {TMPDIR: /dev/shm}
   tasks:
-    - name: Restore
-      ansible.builtin.import_tasks: tasks/restore.yml
+    - name: Enable the server
+      ansible.builtin.import_tasks: tasks/enable.yml
 
-    - name: What was done
+    - name: Show the result
       ansible.builtin.debug:
-        msg: "{{ restore_words }}"
+        msg: "{{ restore_report }}"

@@ -5,120 +5,127 @@
 #   ansible-playbook lvs.ha_web.rolling_update -e tier=directors
 # It stops at the first server that is not well afterwards; that one stays out of the pool, the others serve. The next
 # run takes up where this one has ended.
-#   tier             web or directors
+#   tier             web, directors, or another tier of the cluster
 #   batch            how many web servers at once
 #   update_roles     what is applied to each
 #   update_packages  packages that are brought to their newest version first
 #   update_tasks     a file of tasks that come before the roles
 ---
-- name: Check the topology before any host is touched
+- name: Validate the topology
   ansible.builtin.import_playbook: plays/topology.yml
   tags: [always]
   vars:
-    works_on: "{{ groups[tier | default('web')] | default([]) }}"
+    works_on: "{{ ha_web_topology.groups[tier | default('web')] | default([]) }}"
 
-- name: Check what is wanted
+- name: Check the arguments
   hosts: all
   gather_facts: false
+  vars:
+    tiers: "{{ ha_web_topology.tiers | selectattr('roles') | items2dict('name', 'roles') }}"
+    wanted: "{{ tier | default('web') }}"
   tasks:
-    - name: Stop at what cannot be
-      ansible.builtin.assert:
-        that: wrong | length == 0
-        fail_msg: "{{ wrong }}"
-        quiet: true
+    - name: Check tier, batch and update_tasks
+      ansible.builtin.fail:
+        msg: "{{ error }}"
       run_once: true
+      when: error | length > 0
       vars:
-        wanted: "{{ tier | default('web') }}"
         smallest: "{{ ha_web_topology.virtual_services | map(attribute='real_servers') | map('length') | min }}"
         size: "{{ batch | default(1) | int }}"
-        wrong: "{{ 'tier ' ~ wanted ~ ' is unknown. Known are: web, directors.' if wanted not in ['web', 'directors']
-          else 'batch ' ~ batch ~ ' is no number of servers.' if size | int < 1
+        error: "{{ 'tier ' ~ wanted ~ ' is unknown. Known are: ' ~ tiers | join(', ') ~ '.' if wanted not in tiers
+          else 'tier ' ~ wanted ~ ' has no host in this inventory.'
+          if wanted != 'web' and not ha_web_topology.groups[wanted]
+          else 'batch ' ~ batch ~ ' is not a number of servers.' if size < 1
           else 'batch ' ~ size ~ ' would take all ' ~ smallest ~ ' servers of a service out at once. Make it smaller.'
-          if wanted == 'web' and size | int >= smallest | int
-          else update_tasks ~ ' is not there. Give the path of a file of tasks.'
+          if wanted == 'web' and size >= smallest
+          else update_tasks ~ ' does not exist. Give the path of a file of tasks.'
           if update_tasks is defined and update_tasks | lvs.ha_web.controller_path is not exists else '' }}"
 
-- name: Web servers
-  hosts: "{{ (tier | default('web') == 'web') | ternary(['web'], []) | select('in', groups) }}"
+    - name: Look up the roles of the tier
+      ansible.builtin.set_fact:
+        __update_roles: "{{ tiers[wanted] }}"
+
+    - name: Group the hosts to update
+      ansible.builtin.group_by:
+        key: ha_web_update_{{ 'routers' if 'keepalived' in __update_roles else 'servers' }}
+      changed_when: false
+      when: inventory_hostname in ha_web_topology.groups[wanted]
+
+- name: Update servers in batches
+  hosts: "{{ ['ha_web_update_servers'] | select('in', groups) }}"
   gather_subset: ["!all", "!min", distribution, network, platform]
-  serial: "{{ batch | default(1) | int }}"
+  serial: "{{ batch | default(1) | int if tier | default('web') == 'web' else 1 }}"
   any_errors_fatal: true
   tasks:
-    - name: Keep other runs out
+    - name: Claim the cluster
       ansible.builtin.import_tasks: tasks/claim.yml
 
-    - name: Drain
+    - name: Drain the server
       ansible.builtin.include_tasks: tasks/drain.yml
       vars:
         drain_state: updating
+      when: &pooled "'realserver' in __update_roles"
 
-    - name: Update
+    - name: Update the host
       ansible.builtin.include_tasks: tasks/update.yml
-      vars:
-        roles_by_default:
-          - lvs.ha_web.nfs
-          - lvs.ha_web.php
-          - lvs.ha_web.apache
-          - lvs.ha_web.nginx
-          - lvs.ha_web.eaccelerator
-          - lvs.ha_web.realserver
 
-    # Who was out of the pool before stays so.
-    - name: Restore
-      ansible.builtin.include_tasks: tasks/restore.yml
-      when: "'drained' not in drain_before.results | map(attribute='servers') | flatten | map(attribute='before')"
+    # A server that an operator has drained stays drained.
+    - name: Enable the server
+      ansible.builtin.include_tasks: tasks/enable.yml
+      when:
+        - *pooled
+        - not drain_was_drained
 
-    - name: What was done
+    - name: Show the result
       ansible.builtin.debug:
-        msg: "{{ told | lvs.ha_web.readable }}"
+        msg: "{{ report | lvs.ha_web.readable }}"
       vars:
-        told: |
-          {{ drain_words }}
-          {{ restore_words | default(inventory_hostname ~ '  stays drained, as it was before') }}
+        report: |
+          {{ drain_report }}
+          {{ restore_report | default(inventory_hostname ~ '  stays drained, as it was before') }}
+      when: *pooled
 
-- name: Put the directors in order, who holds a VIP last
-  hosts: "{{ (tier | default('web') == 'directors') | ternary('directors', []) }}"
+- name: Order the directors
+  hosts: "{{ ['ha_web_update_routers'] | select('in', groups) }}"
   gather_subset: ["!all", "!min", distribution, network, platform]
   tasks:
-    - name: Order them
-      ansible.builtin.import_tasks: tasks/order_directors.yml
+    - name: Order the directors, VIP holders last
+      ansible.builtin.import_tasks: tasks/order_by_vips.yml
 
-- name: Directors, one by one, the master last
-  hosts: "{{ (tier | default('web') == 'directors') | ternary('ha_web_directors_in_order', []) }}"
+- name: Update directors one at a time, the master last
+  hosts: "{{ ['ha_web_backups_first'] | select('in', groups) }}"
   gather_facts: false
   serial: 1
   any_errors_fatal: true
   tasks:
-    - name: Keep other runs out
+    - name: Claim the cluster
       ansible.builtin.import_tasks: tasks/claim.yml
 
-    - name: Give up VIPs
+    - name: Put the director on standby
       ansible.builtin.include_role:
         name: lvs.ha_web.keepalived
         tasks_from: standby
       vars:
         keepalived_standby: true
 
-    - name: Update
+    - name: Update the host
       ansible.builtin.include_tasks: tasks/update.yml
-      vars:
-        roles_by_default: [lvs.ha_web.ipvsadm, lvs.ha_web.handover, lvs.ha_web.keepalived]
 
-    - name: Verify
+    - name: Verify keepalived
       ansible.builtin.include_role:
         name: lvs.ha_web.keepalived
         tasks_from: verify
 
-    - name: Take part again
+    - name: End the director's standby
       ansible.builtin.include_role:
         name: lvs.ha_web.keepalived
         tasks_from: standby
       vars:
         keepalived_standby: false
 
-- name: Give up the claim
-  hosts: "{{ [tier | default('web')] | select('in', groups) }}"
+- name: Release the claim
+  hosts: "{{ ['ha_web_update_servers', 'ha_web_update_routers'] | select('in', groups) }}"
   gather_facts: false
   tasks:
-    - name: Let other runs in
-      ansible.builtin.import_tasks: tasks/unclaim.yml
+    - name: Release the claim
+      ansible.builtin.import_tasks: tasks/release_claim.yml

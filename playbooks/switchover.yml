@@ -6,25 +6,25 @@
 # The director is a backup from then on, also after a restart, until they are moved back. With -e director=lvs1 it is
 # this one that gives its VIPs up.
 ---
-- name: Check the topology before any host is touched
+- name: Validate the topology
   ansible.builtin.import_playbook: plays/topology.yml
   tags: [always]
   vars:
     works_on: "{{ groups['directors'] }}"
 
-- name: See who holds what
+- name: Plan the switchover
   hosts: directors
-  # Modules unpack themselves there, also where the disk takes nothing.
+  # Modules are unpacked in memory, so a full disk does not stop them.
   environment: &in_memory {TMPDIR: /dev/shm}
   gather_facts: true
   # By address the role finds the interface to hear adverts at.
   gather_subset: ["!all", "!min", network]
   ignore_unreachable: true
   tasks:
-    - name: Order the directors
-      ansible.builtin.import_tasks: tasks/order_directors.yml
+    - name: Find the holders of VIPs
+      ansible.builtin.import_tasks: tasks/vips_held.yml
 
-    - name: See who is on standby
+    - name: Read the standby state
       ansible.builtin.command:
         argv: [cat, "{{ ha_web_topology.standby_file }}"]
       register: switchover_standby
@@ -32,7 +32,7 @@
       check_mode: false
       failed_when: false
 
-    - name: Stop where it is not clear whose VIPs shall move
+    - name: Check which director is to release its VIPs
       ansible.builtin.assert:
         that: wrong | length == 0
         fail_msg: "{{ wrong }}"
@@ -46,7 +46,7 @@
         resting: "{{ known | selectattr('switchover_standby.stdout', 'defined')
           | selectattr('switchover_standby.stdout', 'eq', '1') | map(attribute='inventory_hostname') }}"
         named: "{{ director | default('') }}"
-        wrong: "{{ named ~ ' is no director. Directors are: ' ~ ha_web_topology.groups.directors | join(', ') ~ '.'
+        wrong: "{{ named ~ ' is not a director. Directors are: ' ~ ha_web_topology.groups.directors | join(', ') ~ '.'
           if named and named not in ha_web_topology.groups.directors
           else '' if back_wanted
           else 'No director that can be reached holds a VIP: there is nothing to move.' if not holders
@@ -55,7 +55,7 @@
           else holders | join(', ') ~ ' hold VIPs. Say whose shall move: -e director=' ~ holders | first ~ '.'
           if not named and holders | length > 1 else '' }}"
 
-    - name: Decide who gives up VIPs, and who takes part again
+    - name: Choose the directors that enter or leave standby
       ansible.builtin.set_fact:
         switchover_gives: "{{ givers }}"
         switchover_rests: "{{ resting if back_wanted else [] }}"
@@ -66,7 +66,7 @@
         givers: "{{ ([named] if named else holders) if not back_wanted
           else holders if not resting and holders != [first] else [] }}"
 
-- name: Move VIPs, measured by a host outside where there is one
+- name: Move the VIPs
   hosts: directors
   environment: *in_memory
   gather_facts: false
@@ -80,12 +80,12 @@
     ha_web_probe_path: "{{ measured[0].check.path }}"
     ha_web_probe_name: "{{ measured[0].check.virtual_host }}"
   tasks:
-    - name: Begin to measure
+    - name: Start the probe
       ansible.builtin.include_tasks: tasks/probe_start.yml
 
-    - name: Move
+    - name: Move the VIPs
       block:
-        - name: Give up VIPs
+        - name: Put the director on standby
           ansible.builtin.include_role:
             name: lvs.ha_web.keepalived
             tasks_from: standby
@@ -93,7 +93,7 @@
             keepalived_standby: true
           when: inventory_hostname in switchover_gives
 
-        - name: Take part again
+        - name: End the director's standby
           ansible.builtin.include_role:
             name: lvs.ha_web.keepalived
             tasks_from: standby
@@ -101,7 +101,7 @@
             keepalived_standby: false
           when: inventory_hostname in switchover_rests
 
-        - name: Go on for two seconds
+        - name: Let the probe run for two more seconds
           ansible.builtin.shell:
             cmd: |
               lines() { wc --lines < {{ ha_web_probe.samples }}; }
@@ -112,23 +112,23 @@
           run_once: true
           when: ha_web_probe is defined
       always:
-        - name: End the measuring
+        - name: Stop the probe
           ansible.builtin.include_tasks: tasks/probe_stop.yml
 
-- name: What was done
+- name: Show the result
   hosts: directors
   environment: *in_memory
   gather_facts: false
   ignore_unreachable: true
   tasks:
-    - name: Look who holds VIPs now
+    - name: Find the holders of VIPs
       ansible.builtin.import_tasks: tasks/vips_held.yml
 
-    - name: Say it
+    - name: Show the result
       ansible.builtin.debug:
-        msg: "{{ told | lvs.ha_web.readable }}"
+        msg: "{{ report | lvs.ha_web.readable }}"
       vars:
-        told: |
+        report: |
           {% for host in ha_web_topology.groups.directors %}
           {% set reached = hostvars[host].ha_web_addresses_now.stdout is defined %}
           {{ host }}   {{ (hostvars[host].ha_web_vips_held if reached else ['unknown: not reachable']) | join(' ')
@@ -137,7 +137,7 @@
           {{ 'nothing was measured: there is no host in the group outside' if not seen
             else seen.requests ~ ' requests from outside, failed ' ~ seen.failed ~ ', outage ' ~ seen.outage_s ~ ' s' }}
           {% if ha_web_probe_expired %}
-          the measuring had ended before the run did: requests may have failed unseen
+          the probe ended before the run did: requests may have failed unseen
           {% endif %}
         seen: "{{ ha_web_probe_samples | lvs.ha_web.probe_reading(0.8) if ha_web_probe_samples else {} }}"
       run_once: true

@@ -2,24 +2,24 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # Checks what the inventory declares and summarises it. No host is asked.
 ---
-- name: Check the topology before any host is touched
+- name: Validate the topology
   ansible.builtin.import_playbook: plays/topology.yml
   tags: [always]
   vars:
-    together: true
+    multiple_clusters: true
 
-- name: Check what roles would refuse later
-  ansible.builtin.import_playbook: plays/declared.yml
+- name: Validate the variables of roles
+  ansible.builtin.import_playbook: plays/check_roles.yml
 
-- name: What is declared
+- name: Summary
   hosts: all
   gather_facts: false
   tags: [always]
   tasks:
     - name: Summarise the services
       ansible.builtin.debug:
-        msg: "{{ told | lvs.ha_web.readable }}"
+        msg: "{{ report | lvs.ha_web.readable }}"
       vars:
-        told: "{{ ha_web_topology.summary | join('\n') }}\n"
+        report: "{{ ha_web_topology.summary | join('\n') }}\n"
       # Once for each cluster.
       when: inventory_hostname == (ha_web_topology.groups.all | select('in', ansible_play_hosts) | first | default(''))

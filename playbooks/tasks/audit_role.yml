@@ -1,21 +1,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Ask what a node has of the role {{ audit_role }}
+- name: Audit the role {{ audit_role }}
   block:
-    - name: Let it say
+    - name: Run the audit of {{ audit_role }}
       ansible.builtin.include_role:
         name: lvs.ha_web.{{ audit_role }}
         tasks_from: audit
 
-    - name: Keep what it has said
+    - name: Record the result of {{ audit_role }}
       ansible.builtin.set_fact:
         audit_roles: "{{ audit_roles | default({})
           | combine({audit_role: lookup('ansible.builtin.vars', '__' ~ audit_role ~ '_audit').said}) }}"
       # Secrets may stand in what it would write.
       no_log: true
   rescue:
-    - name: Keep why it could not
+    - name: Record the error of {{ audit_role }}
       ansible.builtin.set_fact:
         audit_broken: "{{ audit_broken | default({})
           | combine({audit_role: ansible_failed_result.msg | default('failed')}) }}"

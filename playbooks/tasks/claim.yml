@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # Claims the cluster for this run on its directors, whatever the limit, or renews that. Stops where another run has it.
 ---
-- name: Keep other runs out
+- name: Claim the cluster
   vars:
     claimant: "{{ ansible_play_batch | select('in', ha_web_topology.groups.all + [inventory_hostname]) | first }}"
     answers: "{{ hostvars[claimant].ha_web_claim.results | default([]) | selectattr('holder', 'defined') }}"
@@ -21,18 +21,18 @@
       # Without it one host that cannot be reached ends the play for all.
       ignore_errors: true
 
-    - name: Stop where another run is changing the cluster
+    - name: Fail if another run has claimed the cluster
       ansible.builtin.fail:
         msg: "{{ answers[-1].msg }}"
       any_errors_fatal: true
       when: inventory_hostname == claimant and answers | selectattr('holder') | length > 0
 
-    - name: Warn where no director holds the claim
+    - name: Warn if no director holds the claim
       ansible.builtin.debug:
         msg: "WARNING: no director holds the claim of this run. Make sure that nobody else changes the cluster now."
       when: inventory_hostname == claimant and answers | length == 0 and ha_web_claimed_on | default(none) != []
 
-    - name: Remember the directors that have answered
+    - name: Record the directors that hold the claim
       ansible.builtin.set_fact:
         ha_web_claimed_on: "{{ answers | map(attribute='item') }}"
       when: ha_web_claimed_on is not defined

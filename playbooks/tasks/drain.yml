@@ -7,11 +7,11 @@
 #   drain_services names of virtual services; all of them where it is empty
 #   drain_reload   units of systemd on the node that close connections at rest when they are reloaded
 ---
-- name: See who can be told
-  ansible.builtin.import_tasks: answering.yml
+- name: Find the reachable directors
+  ansible.builtin.import_tasks: ping_directors.yml
 
-# All are asked before any is told.
-- name: See whether it may go
+# All are asked before any is changed.
+- name: Check that the server can leave the pool
   lvs.ha_web.real_server: &drain
     name: "{{ inventory_hostname }}"
     state: "{{ drain_state | default('drained') }}"
@@ -25,14 +25,14 @@
   loop: "{{ ha_web_answering }}"
   register: drain_before
 
-- name: Stop where somebody else may go on sending to it
+- name: Check that no unreachable director may hold the VIP
   ansible.builtin.assert:
     that:
       - ha_web_answering | length > 0
       - unheld | length == 0 or drain_force | default(false) | bool
     fail_msg: >-
       {{ silent }} cannot be reached, and may hold the VIP of {{ unheld | join(', ') or 'all services' }}:
-      {{ inventory_hostname }} would get new connections all the same. Nothing was changed. Mend {{ silent }} first, or
+      {{ inventory_hostname }} would get new connections all the same. Nothing was changed. Fix {{ silent }} first, or
       turn it off and say -e drain_force=true. If its disk is full, -e ansible_pipelining=true reaches it.
     quiet: true
   when: silent | length > 0
@@ -42,7 +42,7 @@
     unheld: "{{ known | map(attribute='service') | unique
       | difference(known | selectattr('comes_here') | map(attribute='service')) }}"
 
-- name: Send it nothing new
+- name: Set the server's weight to 0
   lvs.ha_web.real_server: *drain
   # Of several at once, the next sees that the first is out.
   throttle: 1
@@ -50,7 +50,7 @@
   loop: "{{ ha_web_answering }}"
 
 # A reload has the old processes finish the requests they have, and close what is at rest.
-- name: Have it close connections at rest
+- name: Close idle connections
   ansible.builtin.shell:
     # The module would start it where it does not run.
     cmd: if systemctl is-active --quiet {{ item }}; then systemctl reload {{ item }} && echo reloaded; fi
@@ -64,7 +64,7 @@
   ignore_errors: true
   when: drain_services | default([]) | length == 0
 
-- name: Wait for the connections that it has
+- name: Wait for active connections to end
   lvs.ha_web.real_server:
     <<: *drain
     drain_timeout: "{{ drain_timeout | default(60) }}"
@@ -72,23 +72,25 @@
   loop: "{{ ha_web_answering }}"
   register: drain_done
 
-- name: Say it in a line
+- name: Record the result
   ansible.builtin.set_fact:
-    drain_words: "{{ inventory_hostname }}  weight {{ before | join(', ') }} -> {{ after | join(', ') }} on
-      {{ ha_web_answering | join(', ') }}   active connections {{ counts | join(' ... ') }}   {{ ended }}{{ untold }}"
+    drain_was_drained: "{{ 'drained' in drain_before.results | map(attribute='servers') | flatten
+      | map(attribute='before') }}"
+    drain_report: "{{ inventory_hostname }}  weight {{ before | join(', ') }} -> {{ after | join(', ') }} on
+      {{ ha_web_answering | join(', ') }}   active connections {{ counts | join(' ... ') }}   {{ ended }}{{ missed }}"
   vars:
     before: "{{ drain_before.results | map(attribute='servers') | flatten | map(attribute='weight_before') | unique }}"
     after: "{{ drain_done.results | map(attribute='servers') | flatten | map(attribute='weight') | unique }}"
     # Those that come by the director that has most of them: others have none, or another service's.
     counts: "{{ drain_done.results | map(attribute='counts') | sort(attribute='0') | last }}"
     seconds: "{{ drain_done.results | map(attribute='seconds') | sum | round | int }}"
-    untold: "{{ ha_web_topology.groups.directors | difference(ha_web_answering)
+    missed: "{{ ha_web_topology.groups.directors | difference(ha_web_answering)
       | map('regex_replace', '(.+)', '   \\1 does not answer: drain again when it is back') | join }}"
     # Of a VIP that has moved a while ago, or of clients that say nothing for as long as a drain lasts.
     silent: "{{ drain_done.results | map(attribute='servers') | flatten | selectattr('comes_here')
       | map(attribute='silent_connections') | sum }}"
-    but: "{{ ', but for ' ~ silent ~ ' that nothing was heard of for ' ~ drain_timeout | default(60) ~ ' s'
+    but: "{{ ', except ' ~ silent ~ ' that were idle for ' ~ drain_timeout | default(60) ~ ' s'
       if silent | int > 0 else '' }}"
     ended: "{{ (drain_done.results | rejectattr('drained') | length == 0) | ternary(
       'drained in ' ~ seconds ~ ' s' ~ but,
-      'NOT drained after ' ~ seconds ~ ' s: who still speaks to it is cut when it stops') }}"
+      'NOT drained after ' ~ seconds ~ ' s: remaining connections will break when it stops') }}"

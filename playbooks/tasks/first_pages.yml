@@ -3,7 +3,7 @@
 # Asks a web server for the first page of each site, as nginx asks Apache. PHP has it compiled then. The answers are in
 # ha_web_first_pages.
 ---
-- name: Ask for the first page of each site
+- name: Request the home page of each site
   ansible.builtin.uri:
     url: http://127.0.0.1:{{ apache_port | default(8080) }}/
     headers: {Host: "{{ item }}", X-Forwarded-Proto: https}

@@ -14,25 +14,25 @@
 #
 # Sets ha_web_probe, which has the path of the samples so far as .samples on the host .host.
 ---
-- name: Say that nothing is measured
+- name: Report that no probe runs
   ansible.builtin.debug:
     msg: "Nothing is measured: there is no host outside of the cluster (group outside)."
   when: ha_web_probe_host | length == 0
   run_once: true
 
-- name: Measure
+- name: Start the probe
   when: ha_web_probe_host | length > 0
   # Ansible wants a name also where nothing is done.
   delegate_to: "{{ ha_web_probe_host or inventory_hostname }}"
   run_once: true
   block:
-    - name: Make a folder for the samples
+    - name: Create a directory for the samples
       ansible.builtin.tempfile:
         state: directory
         prefix: ha-web-probe.
       register: __probe_folder
 
-    - name: Ask the service, in the background
+    - name: Start sending requests in the background
       lvs.ha_web.http_probe:
         address: "{{ ha_web_probe_address }}"
         port: "{{ ha_web_probe_port | default(80) }}"
@@ -44,7 +44,7 @@
         dest: "{{ __probe_folder.path }}/samples"
         stop_file: "{{ __probe_folder.path }}/stop"
 
-    - name: Wait for its first requests
+    - name: Wait for the probe's first requests
       ansible.builtin.shell:
         cmd: |
           timeout 60 sh -c 'until test -s {{ samples }} || test -e {{ samples }}.ended; do sleep 0.1; done'
@@ -54,7 +54,7 @@
         samples: "{{ __probe_folder.path }}/samples"
       changed_when: false
 
-    - name: Remember it
+    - name: Record the probe's location
       ansible.builtin.set_fact:
         ha_web_probe:
           host: "{{ ha_web_probe_host }}"

@@ -5,19 +5,19 @@
 # Sets ha_web_probe_samples, a text for the filter lvs.ha_web.probe_reading, which is empty where nothing was measured,
 # and ha_web_probe_expired: whether the probe had ended by itself, so that the samples do not tell of all that was done.
 ---
-- name: Take nothing for measured yet
+- name: Reset the probe's result
   ansible.builtin.set_fact:
     ha_web_probe_samples: ""
     ha_web_probe_expired: false
   run_once: true
 
-- name: End the measuring
+- name: Stop the probe
   when: ha_web_probe is defined
   # Ansible wants a name also where nothing is done.
   delegate_to: "{{ ha_web_probe.host | default(inventory_hostname) }}"
   run_once: true
   block:
-    - name: Send no further request, and wait for the last answer
+    - name: Stop sending requests, and wait for the last response
       ansible.builtin.shell:
         cmd: |
           test ! -e {{ ha_web_probe.samples }}.ended || echo expired
@@ -32,12 +32,12 @@
         src: "{{ ha_web_probe.samples }}"
       register: __probe_samples
 
-    - name: Keep them
+    - name: Record the samples
       ansible.builtin.set_fact:
         ha_web_probe_samples: "{{ __probe_samples.content | b64decode }}"
         ha_web_probe_expired: "{{ __probe_ended.stdout == 'expired' }}"
 
-    - name: Remove them from the host
+    - name: Remove the samples from the probe host
       ansible.builtin.file:
         path: "{{ ha_web_probe.folder }}"
         state: absent

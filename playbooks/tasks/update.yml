@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # What rolling_update.yml does to a server; its variables are described there.
 ---
-- name: Bring packages to their newest version
+- name: Upgrade update_packages
   ansible.builtin.apt:
     name: "{{ update_packages }}"
     state: latest
@@ -11,18 +11,18 @@
     install_recommends: false
   when: update_packages | default([]) | length > 0
 
-- name: Do what is wanted besides
+- name: Run update_tasks
   ansible.builtin.include_tasks: "{{ update_tasks | lvs.ha_web.controller_path }}"
   when: update_tasks is defined
 
-- name: Apply a role
+- name: Apply the roles
   ansible.builtin.include_role:
     name: "{{ update_role }}"
     # A role may build on what the one before has found.
     public: true
-  loop: "{{ update_roles | default(roles_by_default) }}"
+  loop: "{{ update_roles | default(__update_roles | map('regex_replace', '^', 'lvs.ha_web.')) }}"
   loop_control:
     loop_var: update_role
 
-- name: Have handlers done now
+- name: Flush handlers
   ansible.builtin.meta: flush_handlers

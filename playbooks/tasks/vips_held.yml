@@ -2,13 +2,13 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # Tells in ha_web_vips_held which VIPs a director has at this moment. Facts are as old as the run.
 ---
-- name: Read which addresses it has
+- name: Read the host's addresses
   ansible.builtin.command:
     argv: [ip, -oneline, address]
   register: ha_web_addresses_now
   changed_when: false
   check_mode: false
 
-- name: Tell the VIPs from the others
+- name: Record the VIPs that the host holds
   ansible.builtin.set_fact:
     ha_web_vips_held: "{{ ha_web_addresses_now.stdout | lvs.ha_web.vips_held(ha_web_topology) }}"

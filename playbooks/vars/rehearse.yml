@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# Of a director, told in four parts; the filter lvs.ha_web.rehearsal_plan reads it.
+# Of a director, in four parts; the filter lvs.ha_web.rehearsal_plan reads it.
 __rehearse_read: |
   systemctl is-active keepalived || true
   echo =
@@ -15,7 +15,7 @@ __rehearse_read: |
 __rehearse_folder: /run/ha-web-rehearsal
 __rehearse_watch: ha-web-rehearsal-watch
 
-__rehearse_wishes:
+__rehearse_options:
   kill: "{{ rehearse_kill | default('keepalived') }}"
   director: "{{ rehearse_director | default('') }}"
   service: "{{ rehearse_service | default('') }}"

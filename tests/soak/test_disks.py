@@ -84,7 +84,7 @@ def test_full_disks(desk: Desk, plain: Desk, disks: Disks) -> None:
         assert "web2 /var/log: is full" in found
         size = desk.change()
         said = desk.refused("site")
-        assert "/etc takes nothing: No space left on device. Nothing was changed here." in said
+        assert "/etc is not writable: No space left on device. Nothing was changed here." in said
         assert "NOT DONE: lvs1, web1." in said
         assert desk.changed(size) == ["web2", "web3"]
         for node in full:
@@ -111,7 +111,7 @@ def test_file_systems_turn_read_only(desk: Desk, plain: Desk, disks: Disks) -> N
         assert "web1 /var/lib: can only be read" in plain.findings("--limit=web1")
         size = desk.change()
         said = desk.refused("site", "--tags=nginx")
-        assert "/etc takes nothing: Read-only file system. Nothing was changed here." in said
+        assert "/etc is not writable: Read-only file system. Nothing was changed here." in said
         assert "NOT DONE: lvs2, web1." in said
         assert desk.changed(size) == ["web2", "web3"]
         for node in "lvs2", "web1":

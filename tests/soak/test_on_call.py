@@ -28,7 +28,7 @@ DEBIAN_FRONTEND=noninteractive nice apt-get install --reinstall --yes --quiet nf
 
 
 def not_done(said: str) -> set[str]:
-    return {name for names in re.findall(r"NOT DONE: ([\w, ]+)\. Mend", said) for name in names.split(", ")}
+    return {name for names in re.findall(r"NOT DONE: ([\w, ]+)\. Fix", said) for name in names.split(", ")}
 
 
 def test_nodes_are_off(desk: Desk) -> None:

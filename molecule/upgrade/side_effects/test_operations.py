@@ -149,13 +149,14 @@ def test_live_weight(cluster: Cluster) -> None:
     [
         ("drain", (), "Say which node: -e node=web1, or several with commas between. Real servers are: web1, web2"),
         ("drain", ("node=web9",), "web9 is not in the inventory."),
-        ("drain", ("node=client",), "client is no real server of any virtual service."),
+        ("drain", ("node=client",), "client is not a real server of any virtual service."),
         ("drain", ("node=lvs1",), "lvs1 is a director. Its VIPs move by switchover.yml -e director=lvs1."),
         ("restore", ("node=web1,web9",), "web9 is not in the inventory."),
-        ("switchover", ("director=web1",), "web1 is no director. Directors are: lvs1, lvs2."),
+        ("switchover", ("director=web1",), "web1 is not a director. Directors are: lvs1, lvs2."),
         ("switchover", ("director=lvs2",), "lvs2 holds no VIP: there is nothing to move. Holding some: lvs1."),
         ("rolling_update", ("batch=3",), "batch 3 would take all 3 servers of a service out at once."),
-        ("rolling_update", ("tier=storage",), "tier storage is unknown. Known are: web, directors."),
+        ("rolling_update", ("tier=mail",), "tier mail is unknown. Known are: directors, web, "),
+        ("rolling_update", ("tier=storage",), "tier storage has no host in this inventory."),
         ("rolling_update", ("update_tasks=/nowhere.yml",), "/nowhere.yml is not there."),
     ],
 )

@@ -153,6 +153,6 @@ def test_cluster_that_is_not_well_is_not_broken(cluster: Cluster, out: Path) -> 
 def test_nothing_is_broken_without_a_yes_or_without_a_place_for_the_report(cluster: Cluster, out: Path) -> None:
     said = refused(cluster, out=str(out))
     assert f"all processes of keepalived on {cluster.preferred_master} are killed (SIGKILL)" in said
-    assert "Nothing was broken, as nobody typed yes." in said
+    assert "Nothing was broken: the rehearsal was not confirmed." in said
     said = refused(cluster, out="/proc/nowhere", confirm=True)
     assert "Nothing was broken. The report cannot be written to /proc/nowhere:" in said

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Expect nothing bad
+- name: Initialise the rehearsal's state
   ansible.builtin.set_fact:
     __rehearse_broken: false
     __rehearse_trouble: []
@@ -33,7 +33,7 @@
   loop: "{{ __rehearse_plan.directors }}"
   changed_when: true
 
-- name: Measure
+- name: Start the probe
   ansible.builtin.include_tasks: ../probe_start.yml
   vars:
     ha_web_probe_host: "{{ __rehearse_plan.probe }}"

@@ -15,7 +15,7 @@
   changed_when: true
   when: __rehearse_plan.power_off | length > 0
 
-- name: Have the kernel boot in a second, and say nothing to anybody
+- name: Force a reboot by SysRq in one second
   ansible.builtin.shell:
     cmd: |
       set -e
@@ -27,7 +27,7 @@
   changed_when: true
   when: __rehearse_plan.power_off | length == 0
 
-- name: Remember when
+- name: Record the time of the fault
   ansible.builtin.set_fact:
     __rehearse_killed: "{{ cut if __rehearse_plan.power_off else crashed }}"
   vars:

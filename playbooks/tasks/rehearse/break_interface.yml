@@ -4,7 +4,7 @@
 # Ansible itself may come over that interface: so the host takes it up again without being asked, and goes down only
 # when this task has been answered. Static routes and addresses of IPv6 go with a link, and not all hosts bring them
 # back.
-- name: Have the interface go down in a second, and up again some seconds later
+- name: Take the interface down in one second, for down_s seconds
   ansible.builtin.shell:
     cmd: |
       set -e

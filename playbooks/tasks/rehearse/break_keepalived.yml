@@ -8,7 +8,7 @@
   register: __rehearse_kill
   changed_when: true
 
-- name: Remember when
+- name: Record the time of the fault
   ansible.builtin.set_fact:
     __rehearse_killed:
       at: "{{ __rehearse_kill.stdout_lines | first }}"

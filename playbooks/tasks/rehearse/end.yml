@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Take what was seen of the addresses
+- name: Collect the directors' address events
   ansible.builtin.shell:
     cmd: |
       cat {{ __rehearse_folder }}/watch 2>/dev/null
@@ -14,5 +14,5 @@
   failed_when: false
   ignore_unreachable: true
 
-- name: Measure no more
+- name: Stop the probe
   ansible.builtin.include_tasks: ../probe_stop.yml

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Give the power back
+- name: Restore the power
   ansible.builtin.shell:
     cmd: |
       date +%s.%N
@@ -21,7 +21,7 @@
     timeout: "{{ __rehearse_plan.return_s | int }}"
   delegate_to: "{{ __rehearse_plan.director }}"
 
-- name: Ask since when it is up
+- name: Read the boot time
   ansible.builtin.command:
     argv: [sh, -c, 'date --date="$(uptime --since)" +%s']
   delegate_to: "{{ __rehearse_plan.director }}"
@@ -29,7 +29,7 @@
   changed_when: false
   when: __rehearse_plan.power_on | length == 0
 
-- name: Remember when
+- name: Record the time of the recovery
   ansible.builtin.set_fact:
     __rehearse_restored: "{{ powered if __rehearse_plan.power_on else booted }}"
   vars:

@@ -6,7 +6,7 @@
     timeout: "{{ (__rehearse_plan.down_s + 120) | int }}"
   delegate_to: "{{ __rehearse_plan.director }}"
 
-- name: Have the interface up
+- name: Bring the interface up
   ansible.builtin.shell:
     cmd: |
       set -e
@@ -17,7 +17,7 @@
   register: __rehearse_up
   changed_when: true
 
-- name: Remember when
+- name: Record the time of the recovery
   ansible.builtin.set_fact:
     __rehearse_killed: "{{ {'at': __rehearse_up.stdout_lines | first} | combine(where) }}"
     __rehearse_restored: "{{ {'at': __rehearse_up.stdout_lines | last} | combine(where) }}"

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Have keepalived run, which systemd has begun already
+- name: Start keepalived unless systemd already has
   ansible.builtin.shell:
     cmd: |
       set -e
@@ -11,7 +11,7 @@
   register: __rehearse_start
   changed_when: false
 
-- name: Remember when
+- name: Record the time of the recovery
   ansible.builtin.set_fact:
     __rehearse_restored:
       at: "{{ __rehearse_start.stdout_lines | last }}"

@@ -8,7 +8,7 @@
   register: __rehearse_counted
   changed_when: false
 
-- name: Wait for more, of which the last are well
+- name: Wait for a run of successful requests
   ansible.builtin.command:
     argv: [timeout, "{{ 30 + (__rehearse_more_s | float) | int }}", sh, -c, "{{ wait }}"]
   vars:
@@ -24,25 +24,25 @@
   changed_when: false
   failed_when: false
 
-- name: Ask for the last failure, where there is no end of them
+- name: Read the last failed request
   ansible.builtin.shell:
     cmd: if test -e {{ ha_web_probe.samples }}.ended; then echo ended; else cat {{ ha_web_probe.folder }}/failed; fi
   register: __rehearse_failure
   changed_when: false
   when: __rehearse_quiet.rc != 0
 
-- name: Stop where the measuring has ended
+- name: Fail if the probe has ended
   ansible.builtin.fail:
     msg: >-
-      The measuring has ended before the rehearsal: it lasts {{ __rehearse_plan.life_s }} s at most. If this controller
+      The probe ended before the rehearsal: it lasts {{ __rehearse_plan.life_s }} s at most. If this controller
       is so slow, raise rehearse_return_s.
   when: __rehearse_failure.stdout | default('') == 'ended'
 
-- name: Stop where requests go on failing
+- name: Check that requests succeed
   ansible.builtin.assert:
     that: __rehearse_quiet.rc == 0
     fail_msg: >-
       Requests to {{ __rehearse_plan.url }} {{ 'go on failing' if __rehearse_broken
       else 'failed before anything was broken, and nothing was' }}. The last of them:
-      {{ __rehearse_failure.stdout | default('none was told', true) }}
+      {{ __rehearse_failure.stdout | default('none was recorded', true) }}
     quiet: true

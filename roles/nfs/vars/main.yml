@@ -102,7 +102,7 @@ __nfs_masked: "{{ __nfs_version3 if nfs_only_version4 and not __nfs_speaks_versi
 __nfs_speaks_version3: "{{ 'nfs' in __nfs_client.types or __nfs_host.version3 | default(false) }}"
 
 __nfs_exports_file: /etc/exports.d/ha-web.exports
-# Clients of before that are declared no more: they may still serve. plays/deploy.yml keeps them until they do not.
+# Clients of before that are declared no more: they may still serve. site.yml keeps them until they do not.
 __nfs_leaving: "{{ __nfs_undeclared if __nfs_keeps_clients | default(false) else [] }}"
 __nfs_undeclared: "{{ __nfs_host.clients | reject('in', __nfs_clients) }}"
 __nfs_clients: "{{ nfs_exports | map(attribute='clients') | flatten }}"
@@ -116,7 +116,7 @@ __nfs_figures: /var/lib/prometheus/node-exporter/ha_web_storage.prom
 __nfs_shown: "{{ ha_web_topology.monitor.enabled | default(false) }}"
 # By this comment the role knows a mount unit for its own.
 __nfs_mark: "# A share of the web cluster."
-# plays/deploy.yml unmounts them when no web server needs them any more.
+# site.yml unmounts them when no web server needs them any more.
 __nfs_obsolete: "{{ __nfs_host.units | default([])
   | lvs.ha_web.nfs_obsolete(nfs_mounts | map(attribute='unit'), __nfs_unmounts_later | default(false)) }}"
 __nfs_all_there: All shares are there

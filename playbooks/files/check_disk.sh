@@ -7,6 +7,6 @@ for folder in /etc /var/lib; do
   why=$(dd if=/dev/zero of=$folder/.ha-web-room bs=1M count=1 status=none 2>&1)
   rm --force $folder/.ha-web-room 2>/dev/null
   test -z "$why" && continue
-  echo "$folder takes nothing:${why##*:}. Nothing was changed here. Mend that, and run this again."
+  echo "$folder is not writable:${why##*:}. Nothing was changed here. Fix that, and run this again."
   exit 1
 done

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # Lets the next run begin. Without this it would wait for the claim to end, unless it starts on this controller.
 ---
-- name: Give up the claim on the cluster
+- name: Release the claim on the cluster
   lvs.ha_web.claim:
     state: absent
   delegate_to: "{{ item }}"

@@ -1,15 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Has the daemons of a web server read what unread.yml has found. No client notices: it is out of the pool meanwhile,
-# unless nobody else would serve, or no director serves yet.
+# Reloads the daemons in __web_to_reload. The server is drained meanwhile, unless it is the last of a service, or no
+# director balances yet.
 ---
 - name: Renew the claim on the cluster
   ansible.builtin.import_tasks: claim.yml
 
-- name: See which directors send to it
-  ansible.builtin.import_tasks: answering.yml
+- name: Find the reachable directors
+  ansible.builtin.import_tasks: ping_directors.yml
 
-- name: See whether it can leave the pool
+- name: Check whether the server can leave the pool
   lvs.ha_web.real_server:
     name: "{{ inventory_hostname }}"
     state: updating
@@ -23,7 +23,7 @@
   loop: "{{ ha_web_answering }}"
   register: __web_may_leave
 
-- name: Drain
+- name: Drain the server
   ansible.builtin.include_tasks: drain.yml
   vars:
     drain_state: updating
@@ -31,11 +31,11 @@
     __web_may_leave.results | rejectattr('servers', 'defined') | length == 0
     and __web_may_leave.results | rejectattr('unknown', 'defined') | length > 0
 
-- name: Reload
+- name: Reload the daemons
   ansible.builtin.systemd_service:
     name: "{{ item }}"
     state: reloaded
-  loop: "{{ __web_unread.stdout_lines }}"
+  loop: "{{ __web_to_reload }}"
 
 - name: Update the applications' files for the new configuration
   ansible.builtin.include_role:
@@ -45,18 +45,19 @@
   when: __application_plans | default([]) | selectattr('working') | length > 0
 
 # It may have waited for this reload, and looks whether PHP serves as declared.
-- name: Have the opcode cache follow
-  ansible.builtin.include_tasks: update.yml
-  vars:
-    update_roles: [lvs.ha_web.php, lvs.ha_web.eaccelerator]
-  when: __web_unread.stdout is search('php')
+- name: Verify the opcode cache, and remove its obsolete files
+  ansible.builtin.include_role:
+    name: lvs.ha_web.{{ item }}
+    public: true
+    apply: {tags: [always]}
+  loop: "{{ ['php', 'eaccelerator'] if __web_to_reload | select('search', 'php') else [] }}"
 
-- name: Have PHP compile the first pages
+- name: Warm up the opcode cache
   ansible.builtin.include_tasks: first_pages.yml
 
-- name: Restore
-  ansible.builtin.include_tasks: restore.yml
+- name: Enable the server
+  ansible.builtin.include_tasks: enable.yml
   when:
     - *leaves
-    # Who was out of the pool before stays so.
-    - "'drained' not in drain_before.results | map(attribute='servers') | flatten | map(attribute='before')"
+    # A server that an operator has drained stays drained.
+    - not drain_was_drained

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Read the directors until each is as before
+- name: Wait until each director is in its initial state
   ansible.builtin.command:
     argv: [sh, -c, "{{ __rehearse_read }}"]
   delegate_to: "{{ item }}"
@@ -13,16 +13,16 @@
   changed_when: false
   failed_when: false
 
-- name: Keep what they say
+- name: Record the directors' state
   ansible.builtin.set_fact:
-    __rehearse_words: "{{ dict(told | map(attribute='item') | zip(told | map(attribute='stdout'))) }}"
+    __rehearse_words: "{{ dict(report | map(attribute='item') | zip(report | map(attribute='stdout'))) }}"
   vars:
-    told: "{{ __rehearse_after.results | selectattr('stdout', 'defined') }}"
+    report: "{{ __rehearse_after.results | selectattr('stdout', 'defined') }}"
 
-- name: Stop where one is not
+- name: Check that each director is in its initial state
   ansible.builtin.assert:
     that: differences | trim | length == 0
-    fail_msg: "{{ __rehearse_plan.return_s | int }} s later it is not as before: {{ differences | trim }}"
+    fail_msg: "{{ __rehearse_plan.return_s | int }} s later the directors have not recovered: {{ differences | trim }}"
     quiet: true
   vars:
     differences: |

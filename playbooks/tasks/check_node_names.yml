@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # Stops where the variable node, a name or several with commas between, does not name real servers of the cluster.
 ---
-- name: Stop where no real server is named
+- name: Check that node names real servers
   ansible.builtin.assert:
     that: wrong | length == 0
     fail_msg: "{{ wrong }} Real servers are: {{ servers | join(', ') }}."
@@ -20,4 +20,4 @@
     wrong: "{{ 'Say which node: -e node=web1, or several with commas between.' if not named
       else directors ~ ' is a director. Its VIPs move by switchover.yml -e director=' ~ directors ~ '.' if directors
       else unknown ~ ' is not in the inventory.' if unknown
-      else useless ~ ' is no real server of any virtual service.' if useless else '' }}"
+      else useless ~ ' is not a real server of any virtual service.' if useless else '' }}"

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # Tells in ha_web_answering which directors can be reached, whatever the limit. Who is off sends to nobody.
 ---
-- name: Ask the directors whether they answer
+- name: Ping the directors
   ansible.builtin.ping:
   delegate_to: "{{ item }}"
   loop: "{{ ha_web_topology.groups.directors }}"
@@ -11,6 +11,6 @@
   # Without it one host that cannot be reached ends the play for all.
   ignore_errors: true
 
-- name: Know who does
+- name: Record the reachable directors
   ansible.builtin.set_fact:
     ha_web_answering: "{{ ha_web_pings.results | selectattr('ping', 'defined') | map(attribute='item') }}"

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 # By what was seen there, as meanwhile it may have gone back.
-- name: See that the VIP came to the next director
+- name: Wait for the VIP on the next director
   ansible.builtin.command:
     argv: [timeout, "20", sh, -c, "{{ wait }}"]
   vars:
@@ -13,7 +13,7 @@
   changed_when: false
   failed_when: false
 
-- name: Stop where it has not come
+- name: Check that the next director took the VIP over
   ansible.builtin.assert:
     that: __rehearse_taken.rc == 0
     fail_msg: "{{ __rehearse_plan.heir }} has not taken {{ __rehearse_plan.address }} over."

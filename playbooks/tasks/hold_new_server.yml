@@ -3,7 +3,7 @@
 # Keeps a server that directors know, and that fails their checks, from entering the pool by itself. It joins the group
 # ha_web_left_out, which site.yml restores, unless an operator has drained it.
 ---
-- name: Ask the directors about it
+- name: Read the server's state on the directors
   lvs.ha_web.real_server: &out
     name: "{{ inventory_hostname }}"
     state: updating
@@ -19,7 +19,7 @@
   # Without it one host that cannot be reached ends the play for all.
   ignore_errors: true
 
-- name: Tell those that wait for it
+- name: Disable the server on directors that list it as down
   lvs.ha_web.real_server: *out
   delegate_to: "{{ item }}"
   loop: "{{ answers | rejectattr('servers') | map(attribute='item') }}"
@@ -27,7 +27,7 @@
   vars:
     answers: "{{ ha_web_known.results | selectattr('servers', 'defined') }}"
 
-- name: Have it restored in the end  # noqa: no-handler
+- name: Queue the server to be enabled at the end  # noqa: no-handler
   ansible.builtin.group_by:
     key: ha_web_left_out
   changed_when: false

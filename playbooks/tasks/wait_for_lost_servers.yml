@@ -3,13 +3,13 @@
 ---
 # Makes the group ha_web_returned of the web servers that are missing after a release, if each was lost during a step
 # and answers again. Ansible can only forget all failures at once, so any other failure leaves them to site.yml.
-- name: Wait for them
+- name: Wait for the lost servers
   run_once: true
   when: missing | reject('in', __application_lost | default([])) | length == 0
   vars:
     missing: "{{ ha_web_topology.groups.web | reject('in', ansible_play_hosts) }}"
   block:
-    - name: Wait until they answer, at most for return_timeout
+    - name: Wait for the connection, at most return_timeout
       ansible.builtin.wait_for_connection:
         timeout: "{{ return_timeout | default(300) | int }}"
       delegate_to: "{{ item }}"
@@ -18,7 +18,7 @@
       # One that stays away has failed the run already. The others must go on to say NOT DONE.
       ignore_errors: true
 
-    - name: Name them
+    - name: Group the servers that have returned
       ansible.builtin.add_host:
         name: "{{ item }}"
         groups: [ha_web_returned]

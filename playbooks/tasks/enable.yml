@@ -5,16 +5,16 @@
 #   restore_services  names of virtual services; all of them where it is empty
 #   weight            in place of the declared one
 ---
-- name: See who can be told
-  ansible.builtin.import_tasks: answering.yml
+- name: Find the reachable directors
+  ansible.builtin.import_tasks: ping_directors.yml
 
-- name: Stop where nobody can
+- name: Check that a director is reachable
   ansible.builtin.assert:
     that: ha_web_answering | length > 0
     fail_msg: "No director can be reached: {{ ha_web_topology.groups.directors | join(', ') }}. Nothing was changed."
     quiet: true
 
-- name: Put it back where it is well
+- name: Enable the server when it passes its health checks
   lvs.ha_web.real_server:
     name: "{{ inventory_hostname }}"
     state: enabled
@@ -31,12 +31,12 @@
   vars:
     restore_healthy: "{{ ha_web_topology.virtual_services | map(attribute='ejection_content_s') | max + 0.5 }}"
 
-- name: Say it in a line
+- name: Record the result
   ansible.builtin.set_fact:
-    restore_words: "{{ inventory_hostname }}  weight {{ before | join(', ') }} -> {{ after | join(', ') }} on
-      {{ ha_web_answering | join(', ') }}{{ untold }}"
+    restore_report: "{{ inventory_hostname }}  weight {{ before | join(', ') }} -> {{ after | join(', ') }} on
+      {{ ha_web_answering | join(', ') }}{{ missed }}"
   vars:
-    untold: "{{ ha_web_topology.groups.directors | difference(ha_web_answering)
+    missed: "{{ ha_web_topology.groups.directors | difference(ha_web_answering)
       | map('regex_replace', '(.+)', '   \\1 does not answer: restore again when it is back') | join }}"
     servers: "{{ restore_done.results | map(attribute='servers') | flatten }}"
     before: "{{ servers | map(attribute='weight_before') | unique }}"

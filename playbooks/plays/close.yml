@@ -1,0 +1,93 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+- name: Clean up web servers
+  hosts: "{{ ['web'] | select('in', groups) }}"
+  gather_facts: false
+  vars:
+    transition: "{{ ha_web_topology.groups.directors | map('extract', hostvars)
+      | map(attribute='ha_web_balanced.services', default=[]) | flatten
+      | lvs.ha_web.ports_in_transition(ha_web_topology.virtual_services, ha_web_topology.nodes[inventory_hostname]) }}"
+  tasks:
+    - name: Renew the claim on the cluster
+      ansible.builtin.import_tasks: ../tasks/claim.yml
+      tags: [always]
+
+    - name: Apply redirects to new ports, and close old ones
+      ansible.builtin.include_tasks:
+        file: ../tasks/finish_ports.yml
+        apply: {tags: [nginx]}
+      tags: [nginx]
+      when: (transition.awaited + transition.former) | length > 0
+
+    - name: Remove applications' obsolete files and links
+      ansible.builtin.import_role:
+        name: lvs.ha_web.application
+        tasks_from: close
+      tags: [application, keepalived]
+
+    - name: Unmount shares that are no longer declared
+      ansible.builtin.include_role:
+        name: lvs.ha_web.nfs
+        tasks_from: client
+        apply: {tags: [nfs]}
+      tags: [nfs]
+      when: __nfs_host.units | default([]) is not subset(ha_web_topology.nodes[inventory_hostname].mounts
+        | map(attribute='unit'))
+
+    - name: Warn of .htaccess files that have no effect
+      ansible.builtin.include_role:
+        name: lvs.ha_web.apache
+        tasks_from: htaccess
+        apply: {tags: [apache, application]}
+      tags: [apache, application]
+
+- name: Clean up real servers
+  hosts: "{{ ['web', 'ha_web_servers'] | select('in', groups) }}"
+  gather_facts: false
+  tasks:
+    - name: Remove VIPs that are no longer declared
+      ansible.builtin.import_role:
+        name: lvs.ha_web.realserver
+        tasks_from: release
+      tags: [realserver]
+
+- name: Close the firewalls
+  hosts: "{{ groups | lvs.ha_web.cluster_groups }}"
+  gather_facts: false
+  tasks:
+    - name: Close ports that are no longer declared
+      ansible.builtin.import_role:
+        name: lvs.ha_web.firewall
+        tasks_from: close
+      tags: [firewall]
+
+- name: Clean up retired servers
+  hosts: "{{ ['retired'] | select('in', groups) }}"
+  gather_facts: false
+  tasks:
+    - name: Unmount the cluster's storage
+      ansible.builtin.import_role:
+        name: lvs.ha_web.nfs
+        tasks_from: client
+      tags: [nfs]
+
+    - name: Remove VIPs, tunnels and routes
+      ansible.builtin.import_role:
+        name: lvs.ha_web.realserver
+        tasks_from: retire
+      tags: [realserver]
+
+    - name: Remove monitoring
+      ansible.builtin.include_role:
+        name: lvs.ha_web.{{ item }}
+        tasks_from: uninstall
+        apply: {tags: [exporter, monitor]}
+      loop: [monitor, exporter]
+      tags: [exporter, monitor]
+
+    - name: Remove the firewall
+      ansible.builtin.import_role:
+        name: lvs.ha_web.firewall
+        tasks_from: remove
+      tags: [firewall]

@@ -1,0 +1,38 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+# Included, so that a cluster without it is not told of every task that is skipped.
+- name: Exporters
+  hosts: "{{ groups | lvs.ha_web.cluster_groups }}"
+  gather_facts: false
+  tasks:
+    - name: Deploy or remove the exporters
+      ansible.builtin.include_role:
+        name: lvs.ha_web.exporter
+        tasks_from: "{{ ha_web_topology.monitor.enabled | ternary('main', 'uninstall') }}"
+        apply: {tags: [exporter]}
+      tags: [exporter]
+
+# Near the end, where the password of its first user is seen.
+- name: Graphic Monitor
+  hosts: "{{ ['directors', 'monitor'] | select('in', groups) }}"
+  gather_facts: false
+  tasks:
+    - name: Deploy or remove the monitor
+      ansible.builtin.include_role:
+        name: lvs.ha_web.monitor
+        tasks_from: "{{ ha_web_topology.monitor.enabled | ternary('main', 'uninstall') }}"
+        apply: {tags: [monitor]}
+      tags: [monitor]
+
+# Else the monitor would warn of one that was renewed for up to an hour.
+- name: Refresh certificate metrics
+  hosts: "{{ ['web', 'directors', 'monitor'] | select('in', groups) }}"
+  gather_facts: false
+  tags: [nginx, monitor]
+  tasks:
+    - name: Read the certificates' expiry dates
+      ansible.builtin.shell:
+        cmd: if systemctl is-active --quiet ha-web-certificates.timer; then systemctl start ha-web-certificates; fi
+      changed_when: false
+      when: ha_web_topology.monitor.enabled

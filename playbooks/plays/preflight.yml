@@ -1,0 +1,82 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+# Groups that may be missing stand in expressions: as patterns they would warn in every run.
+---
+# A host that fails here, or is unreachable, is left out of all later plays. The others are deployed.
+- name: Check all nodes
+  hosts: "{{ groups | lvs.ha_web.cluster_groups(retired=true) }}"
+  gather_facts: false
+  tasks:
+    # A module would need disk space itself.
+    - name: Check that the disk is writable
+      ansible.builtin.raw: "{{ lookup('ansible.builtin.file', '../files/check_disk.sh') }}"
+      changed_when: false
+      tags: [always]
+
+    - name: Gather facts
+      ansible.builtin.setup:
+        gather_subset: ["!all", "!min", distribution, network, platform]
+      tags: [always]
+
+    - name: Check that missing releases can be deployed
+      ansible.builtin.include_role:
+        name: lvs.ha_web.application
+        tasks_from: preflight
+        apply: {tags: [application, keepalived]}
+      tags: [application, keepalived]
+      when: ha_web_applications | default([], true) | length > 0 and inventory_hostname in ha_web_topology.groups.web
+
+- name: Check directors
+  hosts: directors
+  gather_facts: false
+  any_errors_fatal: true
+  tags: [always]
+  vars:
+    direct: "{{ ha_web_topology.virtual_services | selectattr('forwarding', 'eq', 'dr') | map(attribute='real_servers')
+      | flatten | map(attribute='address') | unique }}"
+  tasks:
+    - name: Look up the routes to real servers
+      ansible.builtin.shell:
+        cmd: |
+          for server in {{ direct | join(' ') }}; do
+            case $(ip route get "$server") in *' via '*) echo "$server" ;; esac
+          done
+      register: ha_web_routed
+      changed_when: false
+      check_mode: false
+
+    - name: Check that direct routing reaches all real servers
+      ansible.builtin.assert:
+        that: ha_web_routed.stdout | length == 0
+        fail_msg: >-
+          {{ inventory_hostname }} reaches {{ ha_web_routed.stdout_lines | join(', ') }} through a router, which direct
+          routing cannot cross. Nothing was changed. Set forwarding: tun or nat for their services, or ha_web_address to
+          addresses in the directors' own network.
+        quiet: true
+
+    - name: Read the current IPVS table
+      lvs.ha_web.ipvs_info:
+        statistics: false
+      register: ha_web_balanced
+      # Before the first run there is no table.
+      failed_when: false
+
+- name: Check VRIDs
+  hosts: directors
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Listen for foreign virtual routers
+      ansible.builtin.import_role:
+        name: lvs.ha_web.keepalived
+        tasks_from: ids
+      tags: [keepalived]
+
+# All later plays may change something.
+- name: Claim the cluster
+  hosts: "{{ groups | lvs.ha_web.cluster_groups(retired=true) }}"
+  gather_facts: false
+  tags: [always]
+  tasks:
+    - name: Claim the cluster
+      ansible.builtin.import_tasks: ../tasks/claim.yml

@@ -1,0 +1,17 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+# A daemon that is reloaded lets its callers wait, and PHP compiles all scripts again.
+- name: Reload web servers one at a time
+  hosts: "{{ ['ha_web_to_reload'] | select('in', groups) }}"
+  gather_facts: false
+  serial: "{{ batch | default(1) | int }}"
+  any_errors_fatal: true
+  vars:
+    __web_in_transition: true
+  tasks:
+    - name: Drain, reload and enable the server
+      ansible.builtin.include_tasks:
+        file: ../tasks/reload.yml
+        apply: {tags: [php, apache, nginx, eaccelerator]}
+      tags: [php, apache, nginx, eaccelerator]

@@ -1,0 +1,35 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+# The phases of site.yml. Their order makes a change safe.
+---
+- name: Validate the topology
+  ansible.builtin.import_playbook: topology.yml
+  tags: [always]
+  vars: {multiple_clusters: true}
+- name: Validate the variables of roles
+  ansible.builtin.import_playbook: check_roles.yml
+- name: Check the hosts, and claim the cluster
+  ansible.builtin.import_playbook: preflight.yml
+- name: Check storage
+  ansible.builtin.import_playbook: storage/check.yml
+- name: Open the firewalls
+  ansible.builtin.import_playbook: open.yml
+- name: Deploy storage
+  ansible.builtin.import_playbook: storage/deploy.yml
+- name: Deploy real servers
+  ansible.builtin.import_playbook: web.yml
+- name: Reload web servers
+  ansible.builtin.import_playbook: reload.yml
+- name: Deploy directors
+  ansible.builtin.import_playbook: directors.yml
+- name: Remove what is no longer declared
+  ansible.builtin.import_playbook: close.yml
+- name: Remove former clients from the exports
+  ansible.builtin.import_playbook: storage/close.yml
+- name: Deploy monitoring
+  ansible.builtin.import_playbook: monitor.yml
+- name: Uninstall, only with its tag
+  ansible.builtin.import_playbook: ../uninstall.yml
+  tags: [never, uninstall]
+- name: Release the claim, and verify the services
+  ansible.builtin.import_playbook: verify.yml

@@ -1,0 +1,11 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+- name: Storage
+  hosts: "{{ ['storage'] | select('in', groups) }}"
+  gather_facts: false
+  roles:
+    - role: lvs.ha_web.nfs
+      vars:
+        __nfs_keeps_clients: true
+      tags: [nfs]
