@@ -32,7 +32,7 @@
       register: adopt_read
       changed_when: false
       check_mode: false
-      # Said by the next task, as this one hides its words.
+      # no_log would hide the error, so the next task reports it.
       failed_when: false
       no_log: true
       vars:
@@ -76,7 +76,7 @@
         mode: "0600"
         force: false
       register: adopt_written
-      # Said by the next task, as this one hides its words.
+      # no_log would hide the error, so the next task reports it.
       failed_when: false
       no_log: true
 

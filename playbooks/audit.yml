@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Holds every node against what is declared, and changes nothing but its report: docs/audit.md.
+# Compares every node with the inventory, and changes nothing but its report: docs/audit.md.
 #   audit_json: a path on the controller for the result as JSON
 #   audit_publish: whether the page of the monitor shows the result (true)
 #   audit_certificate_days: a certificate that ends sooner is a finding (14)
@@ -100,7 +100,7 @@
       check_mode: false
       when: audit_json is defined
 
-    # Where the page is at work: its service has made the directory.
+    # Only where the monitor runs: its service creates the directory.
     - name: Publish the report to the monitor
       ansible.builtin.copy:
         content: "{{ audit_result | to_nice_json }}\n"
@@ -112,7 +112,7 @@
       loop: "{{ ha_web_topology.monitor.hosts if audit_publish | default(true) | bool else [] }}"
       run_once: true
       ignore_unreachable: true
-      # Who runs the audit has read it already: neither a full disk nor a host that is off ends it.
+      # The report has been shown: neither a full disk nor an unreachable host fails the audit here.
       ignore_errors: true  # noqa: ignore-errors
       changed_when: false
       when: (hostvars[item].audit_read.units | default({}))['ha-web-monitor'].ActiveState | default('') == 'active'

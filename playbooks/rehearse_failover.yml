@@ -99,7 +99,7 @@
       ansible.builtin.assert:
         that: __rehearse_answer.user_input | default('') | trim | lower == 'yes'
         fail_msg: |-
-          Nothing was broken: the rehearsal was not confirmed. Without a terminal, -e rehearse_confirm=true confirms this:
+          Nothing was broken: the rehearsal was not confirmed. Without a terminal, confirm by -e rehearse_confirm=true:
           {{ ha_web_rehearsal.warning }}
         quiet: true
       run_once: true
@@ -125,7 +125,7 @@
     - name: Start the probe
       ansible.builtin.include_tasks: tasks/rehearse/begin.yml
 
-    # Whatever fails in the middle is reported at the end. A host out of reach must not end the play: it would stay broken.
+    # Errors are reported at the end. An unreachable host must not end the play: it would stay broken.
     - name: Inject the fault
       ignore_unreachable: true
       block:

@@ -62,7 +62,7 @@
       vars:
         <<: *plan
         first: "{{ (ha_web_topology.directors | sort(attribute='priority') | last).name }}"
-        # Where nobody takes VIPs from a director that lives, nobody rests, and the way back is the way there.
+        # Without preemption no director stays on standby, so moving back is another switchover.
         givers: "{{ ([named] if named else holders) if not back_wanted
           else holders if not resting and holders != [first] else [] }}"
 

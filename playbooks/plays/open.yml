@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# Web servers get something of it. Who has it is asked whatever the limit.
+# Web servers need a key derived from it. The hosts that store it are asked whatever the limit.
 - name: Load the monitor's secret
   hosts: "{{ groups | lvs.ha_web.cluster_groups }}"
   gather_facts: false
-  # What is wrong is reported by its hosts, before anything is changed on others.
+  # Errors in the monitor's variables stop all hosts before any is changed.
   any_errors_fatal: true
   tasks:
     - name: Load the monitor's secret

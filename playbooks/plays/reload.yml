@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# A daemon that is reloaded lets its callers wait, and PHP compiles all scripts again.
+# A reload delays requests, and PHP compiles all scripts again.
 - name: Reload web servers one at a time
   hosts: "{{ ['ha_web_to_reload'] | select('in', groups) }}"
   gather_facts: false

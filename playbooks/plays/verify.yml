@@ -41,7 +41,7 @@
     - name: Release the claim
       ansible.builtin.import_tasks: ../tasks/release_claim.yml
 
-# Whatever was changed: a run that ends well serves.
+# A run succeeds only if every service is served.
 - name: Verify the virtual services on the directors
   hosts: directors
   gather_facts: false

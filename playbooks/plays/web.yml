@@ -85,7 +85,7 @@
             key: ha_web_to_reload
           changed_when: false
 
-# Their daemons are their owner's.
+# Their daemons are not managed by this collection.
 - name: Other real servers
   hosts: "{{ ['ha_web_servers'] | select('in', groups) }}"
   gather_facts: false
@@ -97,7 +97,7 @@
     - role: lvs.ha_web.realserver
       tags: [realserver]
 
-# Before the directors hear of them: health checks ask nothing of the application.
+# Before the directors add them: health checks do not test the application.
 - name: Compare new web servers with those in the pool
   hosts: "{{ ['web'] | select('in', groups) }}"
   gather_facts: false

@@ -18,7 +18,7 @@
       register: ha_web_claim
       # A director that is off keeps nobody from deploying.
       ignore_unreachable: true
-      # Without it one host that cannot be reached ends the play for all.
+      # Otherwise one unreachable host ends the play for all.
       ignore_errors: true
 
     - name: Fail if another run has claimed the cluster

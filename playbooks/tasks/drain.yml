@@ -60,7 +60,7 @@
   # A server that is gone has no connections.
   failed_when: false
   ignore_unreachable: true
-  # Without it one host that cannot be reached ends the play for all.
+  # Otherwise one unreachable host ends the play for all.
   ignore_errors: true
   when: drain_services | default([]) | length == 0
 

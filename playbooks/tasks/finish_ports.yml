@@ -11,7 +11,7 @@
   # The end of the run tells of a service without a server.
   failed_when: false
   ignore_unreachable: true
-  # Without it one host that cannot be reached ends the play for all.
+  # Otherwise one unreachable host ends the play for all.
   ignore_errors: true
   when: not ansible_check_mode and inventory_hostname == ha_web_topology.groups.web
     | select('in', ansible_play_hosts) | first

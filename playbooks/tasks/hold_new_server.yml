@@ -16,7 +16,7 @@
   # One that does not know it refuses.
   failed_when: false
   ignore_unreachable: true
-  # Without it one host that cannot be reached ends the play for all.
+  # Otherwise one unreachable host ends the play for all.
   ignore_errors: true
 
 - name: Disable the server on directors that list it as down

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Tells in ha_web_answering which directors can be reached, whatever the limit. Who is off sends to nobody.
+# Sets ha_web_answering to the reachable directors, whatever the limit. One that is off balances nothing.
 ---
 - name: Ping the directors
   ansible.builtin.ping:
@@ -8,7 +8,7 @@
   loop: "{{ ha_web_topology.groups.directors }}"
   register: ha_web_pings
   ignore_unreachable: true
-  # Without it one host that cannot be reached ends the play for all.
+  # Otherwise one unreachable host ends the play for all.
   ignore_errors: true
 
 - name: Record the reachable directors

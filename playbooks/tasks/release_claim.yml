@@ -10,7 +10,7 @@
   register: ha_web_unclaimed
   # A claim that stays on a director ends by itself.
   ignore_unreachable: true
-  # Without it one host that cannot be reached ends the play for all.
+  # Otherwise one unreachable host ends the play for all.
   ignore_errors: true
   vars:
     claimant: "{{ (ansible_play_batch + [inventory_hostname])

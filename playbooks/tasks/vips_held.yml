@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Tells in ha_web_vips_held which VIPs a director has at this moment. Facts are as old as the run.
+# Sets ha_web_vips_held to the VIPs that the host holds now. Facts are as old as the run.
 ---
 - name: Read the host's addresses
   ansible.builtin.command:

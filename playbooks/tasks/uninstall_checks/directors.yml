@@ -11,7 +11,7 @@
   run_once: true
   failed_when: false
   ignore_unreachable: true
-  # Without it one host that cannot be reached ends the play for all.
+  # Otherwise one unreachable host ends the play for all.
   ignore_errors: true
 
 - name: Check that no director still sends to the node
