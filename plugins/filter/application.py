@@ -39,21 +39,6 @@ def with_applications(value: Any, what: str, declared: Any) -> Any:
     return getattr(derived, what)(plain(value) if declared else value, _read(declared))
 
 
-def release_problems(results: Results) -> str:
-    hosts: dict[str, list[str]] = {}
-    for one in results:
-        if "msg" in one and not one.get("skipped"):
-            hosts.setdefault(one["msg"], []).append(one.get("host", "a server"))
-    return "\n".join(f"On {', '.join(names)}: {words}" for words, names in hosts.items())
-
-
-def release_moment(held: Results, once: Mapping[str, Any]) -> dict[str, float]:
-    """To tell all servers the moment takes about as long as it took to have them hold."""
-    ended = max(one["ended"] for one in held)
-    lead = 1 + 1.5 * (ended - min(one["began"] for one in held))
-    return {"at": once.get("ended", ended) + lead, "lead": lead}
-
-
 class FilterModule:
     def filters(self) -> dict[str, Callable[..., Any]]:
-        return {one.__name__: one for one in (applications, release_moment, release_problems, with_applications)}
+        return {one.__name__: one for one in (applications, with_applications)}

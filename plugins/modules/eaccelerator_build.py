@@ -33,7 +33,7 @@ options:
     type: path
     required: true
   ini:
-    description: The file that will load the module. It tells the PHPs of a host apart.
+    description: The file that will load the module. It identifies the PHP, if a host has several.
     type: path
     required: true
   dest:
@@ -50,7 +50,7 @@ options:
     type: str
     default: ""
   settings:
-    description: The directives that it shall run with, without C(eaccelerator.) before their names.
+    description: The directives to run with, without C(eaccelerator.) before their names.
     type: dict
     default: {}
   any_version:
@@ -58,7 +58,7 @@ options:
     type: bool
     default: false
   content:
-    description: For the action plugin alone, which gives the module an archive of the controller in Base64.
+    description: Internal. The action plugin passes an archive from the controller here, in Base64.
     type: str
 attributes:
   action:
@@ -134,7 +134,7 @@ def _content(given: Mapping[str, Any]) -> bytes:
 def _provide(given: Mapping[str, Any], check: bool, warn: Callable[[str], None]) -> dict[str, Any]:
     php, ini = Php(Path(given["php_config"])), Path(given["ini"])
     if not ini.parent.is_dir():
-        raise source.RefusedError(f"There is no {ini.parent}. Let eaccelerator_native.ini lie where this PHP reads it.")
+        raise source.RefusedError(f"There is no {ini.parent}. Set eaccelerator_native.ini to a file that PHP reads.")
     php.refuse_other_caches(ini)
     key = places.key(given["sha256"], php.version, php.extensions, given["flags"])
     paths = places.Places(Path(given["dest"]), key, given["ini"], given["settings"])

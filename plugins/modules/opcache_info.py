@@ -2,19 +2,19 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What the opcode cache of a running PHP-FPM tells."""
+"""Queries the opcode cache of a running PHP-FPM."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: opcache_info
-short_description: Ask the opcode cache of a running PHP-FPM
+short_description: Query the opcode cache of a running PHP-FPM
 version_added: 0.2.0
 author:
   - The lvs.ha_web authors (@lvs)
 description:
   - Runs a script in a pool of PHP-FPM, over FastCGI as a web server does, and returns the JSON that it prints.
-  - The command line has a cache of its own, if any, and tells nothing of this one.
+  - The command line has a cache of its own, if any, and cannot see this one.
 options:
   socket:
     description: Where the pool listens, the path of its unix socket or C(host:port).
@@ -40,12 +40,12 @@ extends_documentation_fragment:
 """
 
 EXAMPLES = r"""
-- name: Ask the cache
+- name: Query the cache
   lvs.ha_web.opcache_info:
     socket: /run/php/ha-web-www.sock
   register: cache
 
-- name: Show how often a script was found in it
+- name: Show the cache hits
   ansible.builtin.debug:
     msg: "{{ cache.answer.hits }} of {{ cache.answer.hits + cache.answer.misses }}"
 """

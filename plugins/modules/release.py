@@ -17,12 +17,12 @@ description:
 options:
   step:
     description:
-      - V(look) tells what the server has. V(prepare) unpacks and warms a release, V(hold) has requests wait, V(once)
-        runs the application's command, V(switch) sets the moment, and V(finish) waits for it and tidies up.
+      - V(look) reads the server's releases. V(prepare) unpacks and warms up a release, V(hold) holds requests, V(once)
+        runs the application's command, V(switch) schedules the switch, and V(finish) waits for it and cleans up.
       - Before the switch, V(abort) leaves all as it was.
       - V(fetch) brings the archive of a server that has it to the controller.
       - Where folders move, V(begin) checks and records that, and V(copy) copies their files.
-      - After a server's reload, V(settle) takes back what is no longer declared. V(close) ends a run of all servers.
+      - After a server's reload, V(settle) removes what is no longer declared. V(close) ends a run of all servers.
     type: str
     choices: [look, fetch, begin, copy, prepare, hold, once, switch, finish, abort, settle, close]
     required: true
@@ -46,14 +46,14 @@ options:
     type: bool
     default: false
   moment:
-    description: Of P(lvs.ha_web.release_moment#filter). Without it the switch is at once.
+    description: When to switch. C(at) is a time, C(lead) the longest wait in seconds. Without it, at once.
     type: dict
 attributes:
   action:
     description: Sends and fetches the archive.
     support: full
   check_mode:
-    description: Only looks.
+    description: Changes nothing.
     support: full
   diff_mode:
     description: Shows none, as files may hold secrets.
@@ -63,7 +63,7 @@ extends_documentation_fragment:
 """
 
 EXAMPLES = r"""
-- name: See which releases it has
+- name: Read the installed releases
   lvs.ha_web.release:
     step: look
     applications: "{{ applications }}"
@@ -71,7 +71,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 seen:
-  description: By application, the release that serves and those that are kept.
+  description: By application, the live release and those that are kept.
   returned: by the step look
   type: dict
 output:
@@ -79,7 +79,7 @@ output:
   returned: by the step once
   type: str
 switched:
-  description: When it has happened, in seconds since the epoch.
+  description: The time of the switch, in seconds since the epoch.
   returned: by the step finish
   type: float
 """

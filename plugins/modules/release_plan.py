@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: release_plan
-short_description: Which release all web servers shall have
+short_description: Plan the applications' releases
 version_added: 0.4.0
 author:
   - The lvs.ha_web authors (@lvs)
@@ -21,7 +21,7 @@ options:
     type: str
     required: true
   answers:
-    description: What M(lvs.ha_web.release) has seen on each server.
+    description: Each server's result of the step C(look) of M(lvs.ha_web.release).
     type: list
     elements: dict
     required: true
@@ -36,7 +36,7 @@ options:
     choices: [same, new, former, audit]
     required: true
   copy:
-    description: Whether files follow a folder that gets another place. Without it such a change is refused.
+    description: Whether files follow a folder that moves. Without it such a change is refused.
     type: bool
   absent:
     description: The web servers that are not in the run. Files do not move without them.
@@ -48,7 +48,7 @@ extends_documentation_fragment:
 """
 
 EXAMPLES = r"""
-- name: Plan the way back
+- name: Plan a rollback
   lvs.ha_web.release_plan:
     applications: "{{ applications }}"
     answers: "{{ ansible_play_hosts | map('extract', hostvars, 'looked') }}"
@@ -63,7 +63,7 @@ plans:
   type: list
   elements: dict
 said:
-  description: What the role says to the audit.
+  description: The role's audit findings.
   returned: success
   type: dict
 """

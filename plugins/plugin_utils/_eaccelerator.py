@@ -30,9 +30,9 @@ _REFUSED = {
     "shm_max": ("the size of a key is bounded by the memory for all of them", "Set shm_size."),
     "compress": ("neither OPcache nor APCu compresses", "Set shm_size to what it needs uncompressed."),
     "compress_level": ("neither OPcache nor APCu compresses", "Set shm_size to what it needs uncompressed."),
-    "keys": ("keys are in the memory of APCu alone", "Nothing else is needed: they never were on disk by default."),
-    "sessions": ("sessions are PHP's own", "Choose their store with php_sessions."),
-    "content": ("pages that an application keeps are in the memory of APCu alone", "Nothing else is needed."),
+    "keys": ("keys are only kept in APCu's memory", "Nothing else is needed: they never were on disk by default."),
+    "sessions": ("PHP handles sessions itself", "Choose their store with php_sessions."),
+    "content": ("cached pages are only kept in APCu's memory", "Nothing else is needed."),
 }
 BLACKLIST = f"{_php.EACCELERATOR_POOLS}/blacklist"
 KNOWN = (
@@ -100,7 +100,7 @@ def provider(wanted: Any, version: str) -> tuple[str, list[Problem]]:
     original, fork, today = (5, 1) <= numbers <= (5, 3), (5, 4) <= numbers <= (5, 6), numbers >= (7, 4)
     remedies = {
         ("auto", fork): "Use PHP 5.3 or 7.4, or provider native with the archive of a fork that works on it.",
-        ("native", today): "Use provider compat, which serves with OPcache and APCu.",
+        ("native", today): "Use provider compat, which uses OPcache and APCu.",
         ("compat", original or fork): "Use provider native, or PHP 7.4 or newer.",
     }
     fault = "eAccelerator does not build on it"
@@ -108,10 +108,10 @@ def provider(wanted: Any, version: str) -> tuple[str, list[Problem]]:
         fault = "only eAccelerator 1.0-dev builds on it, and closures crash its workers"
     for (choice, unfit), remedy in remedies.items():
         if chosen == choice and unfit:
-            what = "what serves there needs PHP 7.4" if choice == "compat" else fault
+            what = "this provider needs PHP 7.4" if choice == "compat" else fault
             problems.add(_PROVIDER, f"{choice} on PHP {version}: {what}.", remedy)
     if not (original or fork or today):
-        problems.add(_PROVIDER, f"nothing serves PHP {version}.", "Use PHP 5.1 to 5.3, or 7.4 or newer.")
+        problems.add(_PROVIDER, f"no provider supports PHP {version}.", "Use PHP 5.1 to 5.3, or 7.4 or newer.")
     if chosen == "auto":
         chosen = "native" if original or fork else "compat"
     return chosen, problems.found
@@ -135,7 +135,7 @@ def compat(values: Mapping[str, Any]) -> tuple[Compat, list[Problem]]:
     _reached(problems, made, pools, of_php)
     _control(problems, values)
     if values.get("native"):
-        problems.add("eaccelerator_native", "is for PHP 5, and compat serves.", "Remove it, or use provider native.")
+        problems.add("eaccelerator_native", "is for PHP 5, but the provider is compat.", "Remove it, or use provider native.")
     return made, problems.found
 
 
@@ -155,7 +155,7 @@ def native(settings: Any) -> tuple[dict[str, str], list[Problem]]:
     found |= {name: _on(_switch(entry, name, True)) for name in _SWITCHES if name in found}
     if found.get("check_mtime") == "0" and found.get("shm_only") != "1" and not found.get("allowed_admin_path"):
         entry.problem(
-            "without check_mtime old scripts are served from the disk, even after a restart, and nobody may clear it.",
+            "without check_mtime old scripts are served from the disk, even after a restart, and no script may clear it.",
             "Set shm_only: true, or allowed_admin_path to a script that calls eaccelerator_clear().",
         )
     return found, problems.found
@@ -173,7 +173,7 @@ def build_problems(values: Mapping[str, Any]) -> list[Problem]:
     entry.words("flags", re.compile(".+"), "an argument of ./configure", "Write it as one line of text.")
     entry.word("user")
     if not re.fullmatch(r"([0-9]\.[0-9]+)?", str(values.get("autoconf", ""))):
-        entry.problem(f"autoconf {quote(values['autoconf'])} is no version.", 'Write "2.69", or "" for the newest.')
+        entry.problem(f"autoconf {quote(values['autoconf'])} is not a version.", 'Write "2.69", or "" for the newest.')
     return problems.found
 
 
@@ -184,7 +184,7 @@ def _entry(problems: Problems, value: Any, *, refuse: bool) -> Entry:
     entry = Entry(problems, _SETTINGS, value, [*KNOWN, *_REFUSED])
     for name, (reason, remedy) in _REFUSED.items() if refuse else ():
         if name in entry:
-            entry.problem(f"{name} has nothing to become: {reason}.", f"Remove it. {remedy}")
+            entry.problem(f"{name} has no equivalent: {reason}.", f"Remove it. {remedy}")
     return entry
 
 
@@ -216,7 +216,7 @@ def _choose(
             elif own:
                 problems.add(
                     f'php_pools "{pool.name}"',
-                    f"sets {setting} for itself, and shall tell of the cache of all.",
+                    f"overrides {setting}, but is the control pool, which reports the cache of all pools.",
                     "Remove it, or name another pool in eaccelerator_control_pool.",
                 )
     elif wanted and wanted not in [pool.name for pool in pools]:
@@ -226,7 +226,7 @@ def _choose(
         who = f"pool {wanted}" if wanted else "every pool"
         problems.add(
             "php_pools",
-            f"open_basedir or chroot keeps {who} from what tells of the cache.",
+            f"open_basedir or chroot keeps {who} from reading the cache's status scripts.",
             f"Add {made.admin_path} to open_basedir of {wanted or 'one'}.",
         )
 
@@ -239,7 +239,7 @@ def _reached(problems: Problems, made: Compat, pools: Sequence[_php.Pool], of_al
         ):
             problems.add(
                 f'php_pools "{pool.name}"',
-                "open_basedir or chroot keeps it from the functions of eaccelerator_api.",
+                "open_basedir or chroot keeps it from loading the functions of eaccelerator_api.",
                 f"Write open_basedir as a key of the pool, which adds {_php.EACCELERATOR}; leave out chroot.",
             )
 
@@ -265,7 +265,7 @@ def _translate(entry: Entry, made: Compat, several_users: bool) -> None:
     becomes("optimizer", optimizer, {} if optimizer else {"opcache.optimization_level": "0"})
     size = entry.integer("shm_size", (0, _MEGABYTES[1]), 0)
     if 0 < size < _MEGABYTES[0]:
-        entry.problem(f"shm_size {size} is less than OPcache takes.", f"Give it {_MEGABYTES[0]} (MB) or more, or 0.")
+        entry.problem(f"shm_size {size} is below OPcache's minimum.", f"Give it {_MEGABYTES[0]} (MB) or more, or 0.")
     becomes("shm_size", size, _sizes(size, bool(made.prepends)))
     check = _switch(entry, "check_mtime", True)
     fresh = {"opcache.revalidate_freq": "0"} if check else {}
@@ -338,7 +338,7 @@ def _files(entry: Entry, made: Compat, several_users: bool) -> None:
         )
     if made.cache_dir and not _switch(entry, "check_mtime", True):
         entry.problem(
-            "cache_dir without check_mtime: what is on the disk outlives every clear.",
+            "cache_dir without check_mtime: clearing the cache would leave old scripts on the disk.",
             "Remove one of them.",
         )
 
@@ -352,13 +352,13 @@ def _excluded(entry: Entry) -> Iterator[str]:
     for pattern in value.split():
         if not pattern.startswith("!"):
             entry.problem(
-                f"filter has {quote(pattern)}: OPcache can leave scripts out, but not take in some alone.",
+                f"filter has {quote(pattern)}: OPcache supports only patterns that exclude scripts.",
                 "Write what is not to be cached, each pattern with ! before it.",
             )
         elif not pattern[1:].startswith(("/", "*")):
             entry.problem(f"filter has {quote(pattern)}, which no path begins with.", "Begin it with !/ or !*.")
         elif re.search(r"[\[\]\\]", pattern):
-            entry.problem(f"filter has {quote(pattern)}: OPcache knows * and ? alone.", "Write it with these.")
+            entry.problem(f"filter has {quote(pattern)}: OPcache supports only * and ?.", "Use only these.")
         else:
             path = pattern[1:].replace("*", "**")
             yield path if path.startswith("/") else f"/{path}"
@@ -396,19 +396,19 @@ def _control(problems: Problems, values: Mapping[str, Any]) -> None:
                 problems.add(name, "there is no control page.", "Set ha_web_eaccelerator_port, such as 8405.")
         return
     if not isinstance(users, dict) or not users:
-        problems.add(variable, "nobody may see the control page.", "Write {NAME: PASSWORD}, from a vault.")
+        problems.add(variable, "the control page has no users.", "Write {NAME: PASSWORD}, from a vault.")
     for name, password in users.items() if isinstance(users, dict) else ():
         if not isinstance(name, str) or not _USER.fullmatch(name):
             problems.add(
-                variable, f"{quote_name(name)} is no name for a user.", "Use letters, digits, dots and hyphens."
+                variable, f"{quote_name(name)} is not a valid user name.", "Use letters, digits, dots and hyphens."
             )
         elif not isinstance(password, str) or not _LEAST <= len(password) <= _MOST or not password.isprintable():
             problems.add(
-                variable, f"the password of {name} cannot be used.", f"Take {_LEAST} to {_MOST} characters of one line."
+                variable, f"the password of {name} cannot be used.", f"Use {_LEAST} to {_MOST} characters on one line."
             )
     if not isinstance(secret, str) or len(secret) < _SECRET_LENGTH:
         problems.add(
             "eaccelerator_control_secret",
-            "web servers could not tell each other from strangers.",
+            "is missing or too short: web servers sign their requests to each other with it.",
             f"Give {_SECRET_LENGTH} characters or more, the same on all, from a vault.",
         )

@@ -155,8 +155,8 @@ def unknown_packages(wanted: Sequence[str], known: Collection[str], version: str
         return
     if f"php{version}-fpm" not in known:
         found = sorted(name[3:-4] for name in known if re.fullmatch(r"php[0-9.]+-fpm", name))
-        offers = f"It knows: {', '.join(found)}." if found else "It knows none: are the package lists complete?"
-        yield Problem("php_version", f"apt knows no PHP {version}.", offers)
+        offers = f"Available: {', '.join(found)}." if found else "No version is available: are the package lists complete?"
+        yield Problem("php_version", f"PHP {version} is not available from apt.", offers)
         return
     for name in wanted:
         if name not in known:
@@ -164,7 +164,7 @@ def unknown_packages(wanted: Sequence[str], known: Collection[str], version: str
             hint = (
                 f"Did you mean {near[0]}?" if near else "Write the package's name, or what follows php-VERSION in it."
             )
-            yield Problem("php_extensions", f"apt knows no package {name}.", hint)
+            yield Problem("php_extensions", f"package {name} is not available from apt.", hint)
 
 
 def ini(value: Any) -> str:
@@ -184,7 +184,7 @@ def _misread(name: str, value: Any) -> tuple[str, str] | None:
     if name == "error_reporting" and not isinstance(value, bool) and whole(text) is None:
         unknown = sorted({*re.findall(r"\w*[A-Za-z]\w*", text)} - _ERRORS)
         if unknown or not _EVALUATED.fullmatch(text) or text.count("(") != text.count(")"):
-            what = f"has {unknown[0]}, which PHP does not know" if unknown else f"{quote(text)} is no level of errors"
+            what = f"has {unknown[0]}, which PHP does not know" if unknown else f"{quote(text)} is not a valid error level"
             return f"{name} {what}.", "Write it as in php.ini: E_ALL & ~E_DEPRECATED."
     return None
 
@@ -195,7 +195,7 @@ def _settings(problems: Problems, value: Any, several_users: bool) -> None:
         return
     for name, setting in value.items():
         if not _SETTING.fullmatch(name):
-            problems.add(_SETTINGS, f"{quote(name)} is no name of a setting.", "Write it as in php.ini: memory_limit.")
+            problems.add(_SETTINGS, f"{quote(name)} is not a valid setting name.", "Write it as in php.ini: memory_limit.")
         elif isinstance(setting, (list, dict)) or not str(setting).isprintable():
             problems.add(_SETTINGS, f"{name} is not one line.", "Write a word, a number or a boolean.")
         elif misread := _misread(name, setting):
@@ -215,11 +215,11 @@ def _pools(problems: Problems, value: Any, sessions: Sessions, time: int) -> lis
     pools: list[Pool] = []
     for name, entry in entries(problems, _POOLS, value, POOL_KEYS, _POOL_EXAMPLE):
         if name == "global":
-            entry.problem("php-fpm keeps this name for itself.", "Choose another.")
+            entry.problem("this name is reserved by php-fpm.", "Choose another.")
         pool = _pool(entry, name, sessions, time)
         for other in pools:
             if name and name == other.name:
-                entry.problem("a pool of this name stands above.", "Give each a name of its own.")
+                entry.problem("another pool has the same name.", "Give each a name of its own.")
             elif pool.socket == other.socket:
                 entry.problem(f"pool {other.name} has the socket {pool.socket}.", "Give each one of its own.")
             if pool.user == other.user and pool.uid != other.uid:
@@ -234,12 +234,12 @@ def _pool(entry: Entry, name: str, sessions: Sessions, time: int) -> Pool:
     group = entry.match("group", _USER, "the name of a group", remedy, user)
     owner = entry.match("socket_owner", _USER, "the name of a user", remedy, WEB_USER)
     if "root" in (user, group):
-        entry.problem("would run as root.", "Choose a user without rights, such as ha-" + (name or "api") + ".")
+        entry.problem("would run as root.", "Choose an unprivileged user, such as ha-" + (name or "api") + ".")
     numbers = {key: entry.integer(key, (1, 65533), 0) or None for key in ("uid", "gid")}
     if sessions.store == "shared" and user != WEB_USER and not numbers["uid"]:
         entry.problem(
-            f"shared sessions, and nothing says that {user} is the same user on all web servers.",
-            "Give uid, the same for all of them: storage knows users by number.",
+            f"sessions are shared, but user {user} has no fixed uid.",
+            "Set uid, the same on all web servers: shared storage identifies users by number.",
         )
     socket = _path(entry, "socket", SOCKET.format(name=name))
     children, manager = _manager(entry)
@@ -300,8 +300,8 @@ def _manager(entry: Entry) -> tuple[int, dict[str, str]]:
         if not least <= start <= most <= children:
             entry.problem(
                 f"min_spare_servers {least}, start_servers {start}, max_spare_servers {most}, max_children {children} "
-                "do not follow each other.",
-                "Let each be at most the next, or give max_children alone.",
+                "are not in ascending order.",
+                "Make each at most the next, or set only max_children.",
             )
         values |= {
             "pm.start_servers": str(start),
@@ -328,7 +328,7 @@ def _php(entry: Entry, name: str, sessions: Sessions, path: str, terminate: int)
             elif value is None or isinstance(value, (list, dict)):
                 entry.problem(f"{key} {setting} is not one line.", "Write a word, a number or a boolean.")
             elif not str(value).isprintable() or "${" in str(value):
-                entry.problem(f"{key} {setting} holds what php-fpm.conf cannot.", "Write one line, without ${.")
+                entry.problem(f"{key} {setting} has characters that php-fpm.conf cannot hold.", "Write one line, without ${.")
             elif key == "env":
                 values[f"env[{setting}]"] = escaped(str(value))
             elif misread := _misread(setting, value):

@@ -218,7 +218,7 @@ def test_releases_that_fail(cluster: Cluster, tmp_path: Path) -> None:
     full = cluster.web[1]
     with unnoticed(cluster):
         refused("half.tar.gz cannot be read", f"--extra-vars=lab_blog_source={half}")
-        refused("It said: no such table (status 3)", NEWER, "--extra-vars=lab_blog_once='echo no such table; exit 3'")
+        refused("Output: no such table (status 3)", NEWER, "--extra-vars=lab_blog_once='echo no such table; exit 3'")
         assert "trixie" not in cluster.run(full, f"ls {HOME}/releases")
         small = f"mount --mkdir -t tmpfs -o size=$(($(du -sm {HOME} | cut -f1) + 20))m small /run/small"
         cluster.run(full, f"{small} && cp -a {HOME}/. /run/small && mount --bind /run/small {HOME}")

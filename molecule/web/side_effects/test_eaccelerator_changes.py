@@ -94,10 +94,10 @@ def test_what_is_wrong_is_refused_and_the_old_serves(cluster: Cluster) -> None:
     said = playbook.refused(cluster.engine, cluster.inventory, SITE, *arguments)
     for words in (
         "4 errors in the settings of eAccelerator; nothing was changed",
-        "compress has nothing to become",
-        "OPcache can leave scripts out",
-        "could not tell each other from strangers",
-        "is for PHP 5, and compat serves",
+        "compress has no equivalent",
+        "OPcache supports only patterns that exclude scripts",
+        "eaccelerator_control_secret: is missing or too short",
+        "is for PHP 5, but the provider is compat",
     ):
         assert words in said
     assert [cluster.run(node, files) for node in cluster.web] == before

@@ -64,13 +64,13 @@ class Folders:
         """Stop unless these are there for its PHP. The empty mount point of a share would pass for the share."""
         for folder in folders:
             if not self._is_attached(folder):
-                raise ReleaseError(f"the share {folder} is not mounted. Mend its storage, or run lvs.ha_web.site.")
+                raise ReleaseError(f"the share {folder} is not mounted. Fix its storage, or run lvs.ha_web.site.")
             try:
                 with acting_as(self.user()):
                     os.scandir(folder).close()
             except OSError as error:
                 words = f"{self._application.user} cannot read {folder}: {error.strerror}"
-                raise ReleaseError(f"{words}. Mend its storage, or the share's owner and mode.") from error
+                raise ReleaseError(f"{words}. Fix its storage, or the share's owner and mode.") from error
 
     def seed(self, shipped: Path, path: str) -> None:
         """Fill a folder that is new with what the release has there. No file is overwritten."""
@@ -87,7 +87,7 @@ class Folders:
         new = [move for move in moves if move not in pending]
         for move in new:
             if not self._is_attached(move.new):
-                raise ReleaseError(f"the share {move.new} is not mounted. Mend its storage, and run this again.")
+                raise ReleaseError(f"the share {move.new} is not mounted. Fix its storage, and run this again.")
             if writable.has_files(move.target, move.new):
                 raise ReleaseError(
                     f"{move.target} has files already, so those of {move.source} are not copied. The site serves as "
@@ -105,7 +105,7 @@ class Folders:
         for move in self._pending():
             if not self._is_attached(move.old):
                 raise ReleaseError(
-                    f"the share {move.old} is not mounted, and its files shall move to {move.target}. Mend its "
+                    f"the share {move.old} is not mounted, and its files are to move to {move.target}. Fix its "
                     f"storage, or remove {self._record} to go on without them."
                 )
             self.create()

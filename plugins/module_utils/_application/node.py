@@ -36,7 +36,7 @@ from .overlay import Overlay
 
 Plan = Mapping[str, Any]
 _LATE_S = 30
-_OTHER_RUN = "somebody else deploys it at the same time. Agree who does, and try again in a minute."
+_OTHER_RUN = "another run is deploying this application. Let it finish, and try again in a minute."
 _BUSY = "the command once of an earlier run is still running. Try again when it has ended."
 # The form of our names in the folder releases. A date fits it too: only the mark proves that a release is ours.
 _OURS = re.compile(r"[\w.-]+-[0-9a-f]{8}(\.json|\.overlay\.json|\.tar\.gz)?")
@@ -97,7 +97,7 @@ class Node:
             raise ReleaseError(_OTHER_RUN)
         for path, mount in application.mounts.items():
             if not _is_there(mount):
-                raise ReleaseError(f"{path} shall lie in {mount}, which is not there. Run lvs.ha_web.site first.")
+                raise ReleaseError(f"{path} needs the share {mount}, which is missing. Run lvs.ha_web.site first.")
         if leads and plan["command"]:
             self.folders.require(application.mounts.values())
         self._part.parent.mkdir(parents=True, exist_ok=True)
@@ -150,7 +150,7 @@ class Node:
                 )
             except ReleaseError as error:
                 raise ReleaseError(
-                    f"the command {key} has failed. What it has done to the database is not undone. It said: {error}"
+                    f"the command {key} has failed. What it has done to the database is not undone. Output: {error}"
                 ) from error
 
     def switch(self, plan: Plan, delay: float) -> None:
@@ -166,7 +166,7 @@ class Node:
             time.sleep(0.05)
         gate.reopen(self._application.gate)
         if self._serving() != plan["release"]:
-            raise ReleaseError(f"{self._application.current} could not be replaced. Look at its disk.")
+            raise ReleaseError(f"{self._application.current} could not be replaced. Check the disk.")
         flush(self._application.home)
         # Requests may still be at work in the one that it has left.
         self._tidy([plan["release"], *plan["before"], plan["former"]])
@@ -292,7 +292,7 @@ class Node:
                 continue
             if status >= 500 or php.status(self._application, self._serving(), page) < 400:
                 raise ReleaseError(
-                    f"it answers {page} with status {status}. Mend the release. If the page cannot work before the "
+                    f"it answers {page} with status {status}. Fix the release. If the page cannot work before the "
                     "database is upgraded, name others in warm."
                 )
 

@@ -66,7 +66,7 @@ class Overlay:
         if foreign := not_shipped(archive, self._folder, found.keys() - self._record["paths"]):
             more = f" and {len(foreign) - 1} more" if foreign[1:] else ""
             raise ReleaseError(
-                f"{found[foreign[0]]} is newly declared, and would replace what its source has not brought: "
+                f"{found[foreign[0]]} is newly declared, and would replace a file that is not from its source: "
                 f"{self._folder / foreign[0]}{more}. Move that out of the release, and run this again."
             )
 

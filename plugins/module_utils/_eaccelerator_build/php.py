@@ -53,7 +53,7 @@ class Php:
         if not (re.match(r"[0-9]+\.[0-9]+\.", self.version) and os.access(self._phpize, os.X_OK)):
             raise RefusedError(
                 f"{config} is not the php-config of a PHP with phpize beside it. Correct"
-                f" eaccelerator_native.php_config, or install PHP's development files. It said: {self.version[:200]}"
+                f" eaccelerator_native.php_config, or install PHP's development files. Output: {self.version[:200]}"
             )
         # An old php-config does not know it.
         self._binary = binary if re.fullmatch(r"/\S+", binary) else str(config.with_name("php"))
@@ -64,7 +64,7 @@ class Php:
         """Look at what it loads, and at the files beside ``ini``: PHP-FPM may read others than the command line."""
         code, said = _run(self._binary, "-m")
         if code:
-            raise RefusedError(f"{self._binary} -m fails. Mend that PHP first. It said: {said[-500:]}")
+            raise RefusedError(f"{self._binary} -m fails. Fix that PHP first. Output: {said[-500:]}")
         modules = said.lower().splitlines()
         # APCu names itself apc too, and caches no scripts.
         others = [name for name in _CACHES if name in modules and not (name == "apc" and "apcu" in modules)]
@@ -109,5 +109,5 @@ class Php:
         module = folder / "modules/eaccelerator.so"
         version, said = self.load(module)
         if not version:
-            raise RefusedError(f"PHP {self.version} does not load {module}, and was not touched. It said: {said}")
+            raise RefusedError(f"PHP {self.version} does not load {module}, and was not touched. Output: {said}")
         return module

@@ -58,7 +58,7 @@ def unfit(version: str, php: str) -> list[Problem]:
         Problem(
             "eaccelerator_native.archive",
             f"eAccelerator {version} {'breaks closures' if breaks else 'is not known to work'} on PHP {php}.",
-            f"Take {works[0] if works else 'PHP 5.3'}, or set eaccelerator_provider: native to try it all the same.",
+            f"Use {works[0] if works else 'PHP 5.3'}, or set eaccelerator_provider: native to try it anyway.",
         )
     ]
 
@@ -82,7 +82,7 @@ class Source:
         try:
             self.version = self._read(content)
         except (tarfile.TarError, lzma.LZMAError, zlib.error, EOFError, OSError, ValueError) as error:
-            reason = error if isinstance(error, ValueError) else "it is no whole tar file"
+            reason = error if isinstance(error, ValueError) else "it is not a complete tar file"
             raise RefusedError(
                 f"{name} is not a source archive of eAccelerator: {reason}."
                 " Give a tar file, compressed or not, that has the source in one directory."

@@ -103,8 +103,8 @@ def _application(name: str, entry: Entry) -> Application:
     )
     for outer, inner in combinations(sorted([*one.shared, *one.local, *one.files]), 2):
         if is_below(inner, outer):
-            words = f"{inner} is named twice" if inner == outer else f"{inner} lies in {outer}"
-            entry.problem(f"{words}.", "In shared, local and files, name paths that lie side by side.")
+            words = f"{inner} is named twice" if inner == outer else f"{inner} is inside {outer}"
+            entry.problem(f"{words}.", "In shared, local and files, list no path twice or inside another.")
     for path in one.shared + one.local:
         if is_below(public, path):
             entry.problem(f"{path} holds the document root: no release would change it.", "Name folders inside it.")
@@ -160,7 +160,7 @@ def _command(entry: Entry, key: str) -> str:
 
 def _apart(entry: Entry, one: Application, other: Application) -> None:
     if one.name and one.name == other.name:
-        entry.problem("an application of this name stands above.", "Give each a name of its own.")
+        entry.problem("another application has the same name.", "Give each a name of its own.")
         return
     if not one.server_names and not other.server_names:
         entry.problem(f'it answers to all names, and so does "{other.name}".', "Give one of them server_names.")

@@ -161,7 +161,7 @@ class _Git:
                 errors.seek(0)
                 reason = errors.read(1000).decode(errors="replace").strip().partition("\n")[0].rstrip(".")
                 raise ReleaseError(
-                    f"gives no {self._ref}: {reason}. Check the address; ref is a branch, a tag or a full commit."
+                    f"cannot provide {self._ref}: {reason}. Check the address; ref is a branch, a tag or a full commit."
                 )
 
 

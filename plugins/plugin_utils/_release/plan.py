@@ -76,11 +76,11 @@ def plan(
     lacking = [host for host in switching if made.release not in seen[host]["has"]]
     full = [f"{host} has {seen[host]['free'] >> 20} MiB" for host in lacking if seen[host]["free"] < room]
     if full:
-        raise ReleaseError(f"it needs {(room >> 20) + 1} MiB in {application.home}, and {', '.join(full)}. Make room.")
+        raise ReleaseError(f"it needs {(room >> 20) + 1} MiB in {application.home}, and {', '.join(full)}. Free disk space.")
     if lacking and not made.archive:
         holder = next((host for host, one in seen.items() if made.release in one["has"]), "")
         if not holder:
-            raise ReleaseError(f"no server that answers has the archive of {made.release}. Deploy it from its source.")
+            raise ReleaseError(f"no reachable server has the archive of {made.release}. Deploy it from its source.")
         made = replace(made, holder=holder, held=application.archive(made.release), archive=str(folder / "fetched"))
     working = [host for host in hosts if host in switching or seen[host]["differs"] or moves]
     made = replace(made, working=working, lacking=lacking, switching=switching, moves=list(moves))
@@ -152,7 +152,7 @@ def _words(application: Application, made: Plan, wanted: str, seen: Seen) -> Ite
         hosts = ", ".join(host for host in made.switching if seen[host]["release"] == old)
         yield f"{made.name}: {old or 'nothing'} -> {made.release} on {hosts}"
         if old != made.former and wanted != "same":
-            yield f"{hosts} had missed a release: lvs.ha_web.site puts back into the pool who was kept out."
+            yield f"{hosts} had missed a release: lvs.ha_web.site returns excluded servers to the pool."
     for host in made.working:
         if host not in made.switching and seen[host]["differs"]:
             yield f"{made.name}: {', '.join(seen[host]['differs'])} updated on {host}"
@@ -161,9 +161,9 @@ def _words(application: Application, made: Plan, wanted: str, seen: Seen) -> Ite
     for place in dict.fromkeys(place for host in made.working for place in seen[host]["filled"]):
         yield f"{made.name}: {place} is no longer part of it, and keeps its files"
     if not made.working:
-        yield f"{made.name}: {made.release} serves already"
+        yield f"{made.name}: {made.release} is already live"
     if wanted == "former":
         places = ", ".join(["the database", *application.links])
         yield f"NOT UNDONE: what {made.former} has changed in {places}."
         if application.files:
-            yield f"As the inventory says today: {', '.join(application.files)}."
+            yield f"Written from the current inventory: {', '.join(application.files)}."

@@ -65,7 +65,7 @@ def _folder(application: Application, work: Path) -> Path:
         git.check_out(str(path.resolve()) if path.exists() else application.source, application.ref or "HEAD", work)
         return work
     if not path.exists():
-        raise ReleaseError(f"is not there{'' if path.is_absolute() else f', seen from {Path.cwd()}'}. Correct it.")
+        raise ReleaseError(f"does not exist{'' if path.is_absolute() else f', relative to {Path.cwd()}'}. Correct it.")
     if path.is_dir():
         return path
     archives.unpack(path, work)

@@ -18,12 +18,12 @@ argument_specs:
         default: same
       application_copy:
         description:
-          - What to do where a C(shared) or C(local) folder with files gets another place. V(true) copies the files,
+          - What to do when a C(shared) or C(local) folder with files moves. V(true) copies the files,
             V(false) uses the new folder as it is. Without it such a change is refused.
         type: bool
         version_added: 0.5.0
       application_names:
-        description: The applications to work on; all where it is empty.
+        description: The applications to work on; all if it is empty.
         type: list
         elements: str
         default: []

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Look at all web servers
-  ansible.builtin.import_tasks: look.yml
+- name: Read the releases on all web servers
+  ansible.builtin.import_tasks: inspect.yml
 
-- name: Hold the host against the others
+- name: Audit the applications' releases
   lvs.ha_web.release_plan:
     applications: "{{ __application_all }}"
     answers: "{{ __application_answers }}"

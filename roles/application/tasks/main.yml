@@ -1,14 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Plan
+- name: Plan the releases
   ansible.builtin.import_tasks: preflight.yml
 
 - name: Copy the files of folders that move
   ansible.builtin.include_tasks: move.yml
   when: __application_plans | selectattr('moves') | length > 0
 
-- name: Release one application after the other
+- name: Release one application at a time
   ansible.builtin.include_tasks: release.yml
   loop: "{{ __application_plans | selectattr('working') }}"
   loop_control:
@@ -16,11 +16,11 @@
     label: "{{ __application_plan.name }}"
 
 # site.yml does it later: until their reload, the daemons need the old files and folders.
-- name: Take back what is no longer declared
+- name: Remove files and links that are no longer declared
   ansible.builtin.import_tasks: close.yml
   when: application_release == 'same' and not __application_closes_later | default(false)
 
-- name: Say which releases serve
+- name: Show the live releases
   ansible.builtin.debug:
     msg: "{{ __application_plans | map(attribute='words') | flatten | join('\n') | lvs.ha_web.readable }}"
   when: __application_leads

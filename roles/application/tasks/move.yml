@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # What is written to the old folders after this is copied by settle.yml and close.yml.
 ---
-- name: Begin the moves
+- name: Prepare the folder moves
   ansible.builtin.import_tasks: begin_move.yml
 
 - name: Copy the files to their new folders

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Look at all web servers
-  ansible.builtin.import_tasks: look.yml
+- name: Read the releases on all web servers
+  ansible.builtin.import_tasks: inspect.yml
 
 - name: Choose the releases, and read their sources
   lvs.ha_web.release_plan:
@@ -16,6 +16,6 @@
   any_errors_fatal: true
   when: __application_leads
 
-- name: Share the plans with all servers
+- name: Share the release plans with all servers
   ansible.builtin.set_fact:
     __application_plans: "{{ __application_leader['__application_planned'].plans }}"

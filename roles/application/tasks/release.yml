@@ -13,19 +13,13 @@
   any_errors_fatal: true
   when: __application_leads and __application_plan.holder != ''
 
-- name: Take the steps
+- name: Install the release
   module_defaults:
     lvs.ha_web.release:
       applications: "{{ __application_all }}"
       plan: "{{ __application_plan }}"
-  vars:
-    __application_preparations: "{{ __application_hosts | map('extract', hostvars, '__application_prepared') }}"
-    __application_holds: "{{ __application_switching | map('extract', hostvars, '__application_held') }}"
-    __application_ready: "{{ [__application_preparations, __application_holds] | flatten }}"
-    __application_once: "{{ __application_leader['__application_ran'] }}"
-    __application_failed: "{{ [__application_ready, __application_once] | flatten | lvs.ha_web.release_problems }}"
   block:
-    - name: Unpack and warm {{ __application_plan.release }}
+    - name: Unpack and warm up {{ __application_plan.release }}
       lvs.ha_web.release:
         step: prepare
         archive: "{{ __application_plan.archive if inventory_hostname in __application_plan.lacking else '' }}"
@@ -34,32 +28,32 @@
       failed_when: false
       when: inventory_hostname in __application_plan.working
 
-    - name: Get ready, and have requests wait
+    - name: Prepare the switch, and hold requests
       lvs.ha_web.release:
         step: hold
       register: __application_held
       failed_when: false
-      when: __application_switches and not __application_preparations | lvs.ha_web.release_problems
+      when: __application_switches and not __application_unprepared
 
     - name: Choose a leader
-      ansible.builtin.import_tasks: lead.yml
+      ansible.builtin.import_tasks: choose_leader.yml
 
-    - name: Run the command, once
+    - name: Run the application's one-time command
       lvs.ha_web.release:
         step: once
       register: __application_ran
       failed_when: false
       when:
         - __application_leads and __application_plan.command != ''
-        - not __application_ready | lvs.ha_web.release_problems
+        - not __application_unprepared and not __application_not_held
 
-    - name: Decide
+    - name: Collect failures, and schedule the switch
       ansible.builtin.set_fact:
         __application_problems: "{{ __application_failed }}"
-        __application_moment: "{{ __application_holds | lvs.ha_web.release_moment(__application_once)
+        __application_moment: "{{ __application_schedule
           if __application_is_new and __application_switches and not __application_failed else {} }}"
 
-    - name: Switch all at one moment, unless anything has failed
+    - name: Switch all servers at once, or abort after a failure
       lvs.ha_web.release:
         step: "{{ 'abort' if __application_problems else 'switch' }}"
         moment: "{{ __application_moment }}"
@@ -67,17 +61,20 @@
       when: __application_switches
 
     - name: Choose a leader
-      ansible.builtin.import_tasks: lead.yml
+      ansible.builtin.import_tasks: choose_leader.yml
 
-    - name: Stop where anything has
+    - name: Fail if the release was aborted
       ansible.builtin.fail:
         msg: |-
           {{ __application_plan.name }}: no server was switched to {{ __application_plan.release }}.
-          {{ __application_problems }}
-      any_errors_fatal: true
-      when: __application_leads and __application_problems != ''
+          {%- for words, results in __application_problems | groupby('msg') %}
 
-    - name: See that it serves, and remove old releases
+          On {{ results | map(attribute='host', default='a server') | join(', ') }}: {{ words }}
+          {%- endfor %}
+      any_errors_fatal: true
+      when: __application_leads and __application_problems is truthy
+
+    - name: Verify the switch, and remove old releases
       lvs.ha_web.release:
         step: finish
         moment: "{{ __application_moment }}"
@@ -85,10 +82,10 @@
       when: __application_switches
 
 - name: Choose a leader
-  ansible.builtin.import_tasks: lead.yml
+  ansible.builtin.import_tasks: choose_leader.yml
 
 # Also when they return, until they have been given the release.
-- name: Keep servers out of the pool that have missed it
+- name: Keep servers that missed the release out of the pool
   lvs.ha_web.real_server:
     name: "{{ item[0] }}"
     state: updating
@@ -100,7 +97,7 @@
   ignore_unreachable: true
   when: __application_leads and application_release != 'same'
 
-- name: Know who was lost during a step, and who has left the pool just now
+- name: Record which servers became unreachable, and which left the pool
   ansible.builtin.set_fact:
     __application_lost: "{{ lost | map(attribute='inventory_hostname') | union(__application_lost | default([])) }}"
     __application_left: "{{ told | map(attribute='item.0') | union(__application_left | default([])) }}"

@@ -18,3 +18,19 @@ __application_answers: "{{ __application_hosts | map('extract', hostvars, '__app
 __application_is_new: "{{ __application_plan.former not in ('', __application_plan.release) }}"
 __application_switches: "{{ inventory_hostname in __application_plan.switching and not ansible_check_mode }}"
 __application_switching: "{{ __application_hosts | select('in', __application_plan.switching) }}"
+
+# The results of its steps. Tasks ignore a failure so that all servers can abort; only a failure has a message.
+__application_preparations: "{{ __application_hosts | map('extract', hostvars, '__application_prepared') }}"
+__application_holds: "{{ __application_switching | map('extract', hostvars, '__application_held') }}"
+__application_once: "{{ __application_leader['__application_ran'] }}"
+__application_unprepared: "{{ __application_preparations | reject('skipped') | selectattr('msg', 'defined') }}"
+__application_not_held: "{{ __application_holds | reject('skipped') | selectattr('msg', 'defined') }}"
+__application_failed: "{{ __application_unprepared + __application_not_held
+  + [__application_once] | reject('skipped') | selectattr('msg', 'defined') | list }}"
+
+# When all switch, by the controller's clock. Sending them that time takes about as long as the step hold took.
+__application_held_at: "{{ __application_holds | map(attribute='ended') | max }}"
+__application_delay: "{{ 1 + 1.5 * (__application_held_at - __application_holds | map(attribute='began') | min) }}"
+__application_schedule:
+  at: "{{ __application_once.ended | default(__application_held_at) + __application_delay }}"
+  lead: "{{ __application_delay }}"

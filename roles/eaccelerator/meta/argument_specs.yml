@@ -3,16 +3,16 @@
 ---
 argument_specs:
   main:
-    short_description: eAccelerator where PHP 5 is, the same service by OPcache and APCu on today's PHP
+    short_description: eAccelerator on PHP 5, or OPcache and APCu in its place on newer PHP
     version_added: 0.2.0
     description:
       - Caches what PHP compiles, and keeps keys of applications in memory, as eAccelerator did.
-      - eAccelerator itself ends with PHP 5. On PHP 7 and 8 OPcache and APCu serve in its place, told by its directives.
+      - eAccelerator itself ends with PHP 5. On PHP 7 and 8 OPcache and APCu replace it, set up by its directives.
     options:
       eaccelerator_provider:
         description:
-          - Who serves. V(native) is eAccelerator itself, built from O(eaccelerator_native); V(compat) is OPcache and
-            APCu.
+          - The cache to use. V(native) is eAccelerator itself, built from O(eaccelerator_native); V(compat) is
+            OPcache and APCu.
           - V(auto) is the first on PHP 5.1 to 5.3 and the second on PHP 7.4 and newer.
         type: str
         choices: [auto, native, compat]
@@ -24,17 +24,17 @@ argument_specs:
         type: dict
         default: {}
       eaccelerator_control_users:
-        description: Who may see the control page, a mapping of names to passwords. There is one where
+        description: Users of the control page, a mapping of names to passwords. The page exists if
           C(ha_web_eaccelerator_port) is set.
         type: dict
         default: {}
       eaccelerator_control_secret:
-        description: What web servers sign their requests to each other with, 16 characters or more, the same on all.
+        description: Secret that signs requests between web servers, 16 characters or more, the same on all.
         type: str
         default: ""
       eaccelerator_control_pool:
-        description: Name of the pool of PHP-FPM that tells of the cache and clears it. Empty is the first that may read
-          the scripts for it.
+        description: The PHP-FPM pool that reports and clears the cache. By default the first that may read the status
+          scripts.
         type: str
         default: ""
       eaccelerator_native:
@@ -42,8 +42,8 @@ argument_specs:
         type: dict
         default: {}
   uninstall:
-    short_description: Leave a node as the role found it
+    short_description: Uninstall the opcode cache
     version_added: 0.3.0
     description:
-      - The API, the control page, the settings, and what was built or cached go.
+      - Removes the API, the control page, the settings, builds and cached files.
     options: {}

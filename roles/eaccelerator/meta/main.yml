@@ -3,7 +3,7 @@
 ---
 galaxy_info:
   author: The lvs.ha_web authors
-  description: eAccelerator where PHP 5 is, the same service by OPcache and APCu on today's PHP
+  description: eAccelerator on PHP 5, or OPcache and APCu in its place on newer PHP
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

@@ -1,14 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Know the variables of the role php, without its tasks
+- name: Load the variables of the role php, without running it
   ansible.builtin.import_role:
     name: lvs.ha_web.php
     tasks_from: audit
   when: false
 
-- name: Check what the role relies on
+- name: Run the opcode cache's preflight checks
   ansible.builtin.import_tasks: preflight.yml
 
-- name: Audit what serves
+- name: Audit the opcode cache
   ansible.builtin.include_tasks: "{{ __eaccelerator_made.provider }}/audit.yml"

@@ -3,10 +3,10 @@
 # OPcache and APCu in place of eAccelerator.
 ---
 - name: Prepare the control page
-  ansible.builtin.include_tasks: compat/control_page.yml
+  ansible.builtin.include_tasks: compat/prepare_control_page.yml
   when: __eaccelerator_port > 0
 
-- name: Write the settings, the API, and what tells of the cache
+- name: Install the cache's settings, API and status scripts
   lvs.ha_web.ensure:
     role: "{{ __eaccelerator_role }}"
     steps: "{{ __eaccelerator_compat_steps }}"
@@ -20,20 +20,20 @@
     reload: *reload
   register: __eaccelerator_page_done
 
-- name: Ask PHP-FPM
-  ansible.builtin.import_tasks: compat/ask.yml
+- name: Query the opcode cache
+  ansible.builtin.import_tasks: compat/query.yml
 
-- name: Have it serve as declared
-  ansible.builtin.include_tasks: compat/serve_again.yml
+- name: Reload PHP-FPM if its settings differ
+  ansible.builtin.include_tasks: compat/reload.yml
   when:
     - not ansible_check_mode and not __reload_later | default(false)
     - __eaccelerator_otherwise is truthy
 
-- name: Have nginx serve the control page
-  ansible.builtin.include_tasks: compat/control_proof.yml
+- name: Verify the control page
+  ansible.builtin.include_tasks: compat/verify_control_page.yml
   when: __eaccelerator_port > 0 and not ansible_check_mode
 
-- name: Remove what no pool loads any more, and keep what serves as a fact of the host
+- name: Remove unused prepend scripts, and write the local fact
   lvs.ha_web.ensure:
     role: "{{ __eaccelerator_role }}"
     steps: "{{ ([] if waits else __eaccelerator_reloaded_steps) + __eaccelerator_fact_steps }}"

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Check what the role relies on
+- name: Run the opcode cache's preflight checks
   ansible.builtin.import_tasks: preflight.yml
 
-- name: Have it served
+- name: Set up the opcode cache
   ansible.builtin.include_tasks: "{{ __eaccelerator_made.provider }}.yml"

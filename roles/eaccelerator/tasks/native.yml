@@ -2,32 +2,32 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # eAccelerator itself, built on the node for the PHP 5 that is there.
 ---
-- name: Look whether it is built, or can be
+- name: Check whether eAccelerator must be built
   ansible.builtin.import_tasks: native/build.yml
   check_mode: true
 
-- name: Install what it is built with
+- name: Install the build tools
   lvs.ha_web.ensure:
     role: "{{ __eaccelerator_role }}"
     steps:
       - apt: {name: ["autoconf{{ __eaccelerator_autoconf }}", gcc, libc6-dev, make]}
   when: not __eaccelerator_build.built
 
-- name: Build it
+- name: Build eAccelerator
   ansible.builtin.include_tasks: native/build.yml
   when: not __eaccelerator_build.built and not ansible_check_mode
 
-- name: Have PHP load it, on one node after the other
+- name: Enable eAccelerator, one node at a time
   lvs.ha_web.ensure:
     role: "{{ __eaccelerator_role }}"
     steps: "{{ __eaccelerator_native_steps }}"
   throttle: 1
 
-- name: Ask PHP whether it works
-  ansible.builtin.import_tasks: native/ask.yml
+- name: Test eAccelerator
+  ansible.builtin.import_tasks: native/query.yml
   when: not ansible_check_mode
 
-- name: Stop where it does not
+- name: Fail if eAccelerator does not work
   ansible.builtin.fail:
     msg: >-
       {{ eaccelerator_effective }} does not work in {{ eaccelerator_native.service }} of {{ inventory_hostname }}:
@@ -36,7 +36,7 @@
       and systemctl restart {{ eaccelerator_native.service }}.
   when: not ansible_check_mode and __eaccelerator_fault is truthy
 
-- name: Keep what was proved, and remove the builds before it
+- name: Save the working configuration, and remove old builds
   lvs.ha_web.ensure:
     role: "{{ __eaccelerator_role }}"
     steps: "{{ __eaccelerator_proved_steps + __eaccelerator_fact_steps }}"

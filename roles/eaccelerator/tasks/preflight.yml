@@ -14,8 +14,8 @@
   ansible.builtin.assert:
     that: __eaccelerator_asked is not skipped or php_version is defined
     fail_msg: >-
-      {{ inventory_hostname }} has no PHP that is known: let the role php come before, by roles: or import_role, or tell
-      of a PHP 5 of your own in eaccelerator_native.
+      {{ inventory_hostname }} has no known PHP: run the role php first, by roles: or import_role, or describe your
+      own PHP 5 in eaccelerator_native.
     quiet: true
 
 # Also where its role has run in another play.
@@ -35,5 +35,5 @@
 
 - name: Stop where eAccelerator has no source
   ansible.builtin.fail:
-    msg: For PHP {{ __eaccelerator_version }} eAccelerator is built. Give its source in eaccelerator_native.
+    msg: eAccelerator must be built for PHP {{ __eaccelerator_version }}. Give its source in eaccelerator_native.
   when: __eaccelerator_made.provider == 'native' and eaccelerator_native is falsy

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# By the record. PHP may be gone, so the steps cannot be asked: here is what releases without a record wrote.
-- name: Leave the node as it was found
+# Goes by the record: PHP may be gone, so the steps cannot be evaluated. The list is for releases that kept no record.
+- name: Uninstall the opcode cache
   ansible.builtin.include_role:
     name: lvs.ha_web.packages
     tasks_from: uninstall

@@ -92,7 +92,7 @@ __eaccelerator_otherwise: "{{ __eaccelerator_made.ini.items() | difference(__eac
   | rejectattr(0, 'in', __eaccelerator_made.overridden) }}"
 __eaccelerator_problem:
   subject: "{{ __php_service_name }}"
-  words: does not serve with {{ __eaccelerator_otherwise | map('join', ' = ') | join(', ') }}
+  words: does not run with {{ __eaccelerator_otherwise | map('join', ' = ') | join(', ') }}
   remedy: Look for another file in {{ __php_directory }}/conf.d that sets it.
   aspect: services
 __eaccelerator_told:

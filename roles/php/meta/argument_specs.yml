@@ -16,7 +16,7 @@ argument_specs:
       php_extensions:
         description:
           - Extensions to install, such as V(mysql), or the names of their packages, such as V(php-redis).
-          - Those that the session store needs come by themselves.
+          - Those that the session store needs are added automatically.
         type: list
         elements: str
         default: []
@@ -24,7 +24,7 @@ argument_specs:
         description:
           - Settings of C(php.ini) for PHP-FPM alone, written as there; booleans become On and Off. PHP evaluates
             constants, as in V(E_ALL & ~E_DEPRECATED); all other characters need no quotes.
-          - They win over the role's own, which its README lists.
+          - They override the role's own, which its README lists.
         type: dict
         default: {}
       php_pools:
@@ -37,16 +37,16 @@ argument_specs:
           - name: www
       php_sessions:
         description:
-          - Where sessions are. C(store) is V(files), on the local disk, V(shared), V(memcached) or V(redis).
+          - Where sessions are stored. C(store) is V(files), on the local disk, V(shared), V(memcached) or V(redis).
           - By default it is V(files), and V(shared) where an application has sessions and the cluster has storage.
           - The role's README shows the keys of each store and what it costs.
         type: dict
         default:
           store: "{{ __php_usual_store if ha_web_applications is defined else 'files' }}"
   uninstall:
-    short_description: Leave a node as the role found it
+    short_description: Uninstall PHP-FPM
     version_added: 0.3.0
     description:
-      - Pools, settings, the logs of the pools and sessions on the local disk go, with users that the role has
+      - Removes pools, settings, the pools' logs, sessions on the local disk, and users that the role has
         created. Sessions on shared storage stay.
     options: {}

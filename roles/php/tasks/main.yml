@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Check what the role relies on
+- name: Run PHP's preflight checks
   ansible.builtin.import_tasks: preflight.yml
 
 - name: Install PHP-FPM, and create the users of the pools
@@ -9,11 +9,11 @@
     role: "{{ __php_role | lvs.ha_web.footprint(__php_steps) }}"
     steps: "{{ __php_steps.install }}"
 
-- name: Make room for sessions on the shared storage
+- name: Prepare the shared storage for sessions
   ansible.builtin.include_tasks: shared_sessions.yml
   when: __php_store == 'shared'
 
-- name: Configure and run PHP-FPM
+- name: Configure and start PHP-FPM
   lvs.ha_web.ensure:
     role: "{{ __php_role }}"
     steps: "{{ __php_steps.run }}"

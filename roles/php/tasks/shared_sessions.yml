@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# By its user: on the storage root is nobody. Where no storage is mounted this fails, and nothing comes to lie below.
-# One node after the other: what one has begun to create another finds half made.
+# As the pool's user, because the storage squashes root. Without a mount this fails, and leaves the mount point empty.
+# One node at a time, or one would find a directory that another has only half created.
 - name: Create a directory for the sessions of each pool on the shared storage
   ansible.builtin.shell:
     cmd: |

@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Hash the passwords
-  ansible.builtin.import_tasks: passwords.yml
+- name: Hash the control page's passwords
+  ansible.builtin.import_tasks: hash_passwords.yml
 
-- name: Ask PHP-FPM
-  ansible.builtin.import_tasks: ask.yml
+- name: Query the opcode cache
+  ansible.builtin.import_tasks: query.yml
 
-- name: Hold the host against the role's steps
+- name: Audit OPcache and APCu
   lvs.ha_web.ensure:
     steps: "{{ __eaccelerator_compat_steps + __eaccelerator_page_steps + __eaccelerator_reloaded_steps + fact }}"
     audit:

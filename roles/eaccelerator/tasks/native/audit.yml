@@ -1,14 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Look which build is due
+- name: Find the required build of eAccelerator
   ansible.builtin.import_tasks: build.yml
   check_mode: true
 
-- name: Ask PHP whether it works
-  ansible.builtin.import_tasks: ask.yml
+- name: Test eAccelerator
+  ansible.builtin.import_tasks: query.yml
 
-- name: Hold the host against the role's steps
+- name: Audit eAccelerator
   lvs.ha_web.ensure:
     steps: "{{ __eaccelerator_native_steps + __eaccelerator_proved_steps + __eaccelerator_fact_steps }}"
     audit:

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Check PHP, source and directives, and see to the module
+- name: Check PHP, source and directives, and build eAccelerator if needed
   lvs.ha_web.eaccelerator_build:
     archive: "{{ eaccelerator_native.archive }}"
     sha256: "{{ eaccelerator_native.sha256 }}"
@@ -13,9 +13,9 @@
     any_version: "{{ eaccelerator_provider == 'native' }}"
     dest: "{{ __eaccelerator_builds }}"
   register: __eaccelerator_build
-  # A look is no change.
+  # A dry run changes nothing.
   changed_when: __eaccelerator_build is changed and __eaccelerator_build.built
 
-- name: Tell what serves
+- name: Record which opcode cache is in use
   ansible.builtin.set_fact:
     eaccelerator_effective: eAccelerator {{ __eaccelerator_build.version }} on PHP {{ __eaccelerator_build.php }}

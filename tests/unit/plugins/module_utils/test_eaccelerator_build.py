@@ -67,7 +67,7 @@ def test_damaged_archive_is_refused() -> None:
     with pytest.raises(RefusedError, match="sha256 is 0000"):
         Source("source.tar", packed(*WHOLE), "0" * 64)
     for content in (b"", b"<html>", packed(*WHOLE)[:300]):
-        with pytest.raises(RefusedError, match="no whole tar file"):
+        with pytest.raises(RefusedError, match="not a complete tar file"):
             read(content)
 
 

@@ -98,18 +98,18 @@ def test_provider_fits_the_version(provider: str, version: str, serves: str) -> 
                 "native",
                 version,
                 f"native on PHP {version}: eAccelerator does not build on it.",
-                "Use provider compat, which serves with OPcache and APCu.",
+                "Use provider compat, which uses OPcache and APCu.",
             )
             for version in ("7.4.33", "8.2")
         ),
         (
             "compat",
             "5.6.40",
-            "compat on PHP 5.6.40: what serves there needs PHP 7.4.",
+            "compat on PHP 5.6.40: this provider needs PHP 7.4.",
             "Use provider native, or PHP 7.4 or newer.",
         ),
         *(
-            ("auto", version, f"nothing serves PHP {version}.", "Use PHP 5.1 to 5.3, or 7.4 or newer.")
+            ("auto", version, f"no provider supports PHP {version}.", "Use PHP 5.1 to 5.3, or 7.4 or newer.")
             for version in ("4.4.9", "7.0.33", "7.3.33")
         ),
         (
@@ -156,7 +156,7 @@ def test_pool_may_be_let_to_opcache() -> None:
     assert made({"pools": pools})["overridden"] == ["opcache.restrict_api"]
     pools[0]["php_admin_value"] = {"opcache.restrict_api": "/srv/app"}
     assert only(wishes({"pools": pools}))[0] == (
-        'php_pools "www": sets opcache.restrict_api for itself, and shall tell of the cache of all.'
+        'php_pools "www": overrides opcache.restrict_api, but is the control pool'
     )
 
 
@@ -212,7 +212,7 @@ def test_native_refuses_a_disk_cache_that_nothing_renews(off: Any) -> None:
         ({"prefix": "/usr"}, 'unknown key "prefix".'),
         ({"archive": "source.tar"}, 'archive "source.tar" is not a URL'),
         ({"flags": "--quiet"}, "flags is not a list."),
-        ({"autoconf": "old"}, 'autoconf "old" is no version.'),
+        ({"autoconf": "old"}, 'autoconf "old" is not a version.'),
     ],
 )
 def test_wrong_key_of_native_is_refused(wrong: dict[str, Any], problem: str) -> None:
@@ -255,7 +255,7 @@ def test_a_pool_that_may_tells_of_the_cache(pools: list[dict[str, Any]], wanted:
     ("values", "problem", "remedy"),
     [
         *(
-            (wishes(settings={name: 1}), f"eaccelerator_settings: {name} has nothing to become: ", "Remove it. ")
+            (wishes(settings={name: 1}), f"eaccelerator_settings: {name} has no equivalent: ", "Remove it. ")
             for name in ("shm_max", "compress", "compress_level", "keys", "sessions", "content")
         ),
         (wishes(settings={"shmsize": 64}), 'eaccelerator_settings: unknown key "shmsize".', "Did you mean shm_size?"),
@@ -264,7 +264,7 @@ def test_a_pool_that_may_tells_of_the_cache(pools: list[dict[str, Any]], wanted:
         (wishes(settings={"check_mtime": 2}), "eaccelerator_settings: check_mtime 2 is neither", "Correct it"),
         (wishes(settings={"filter": "*.php"}), 'eaccelerator_settings: filter has "*.php": OPcache', "Write what is"),
         (wishes(settings={"filter": "!cache/*"}), 'eaccelerator_settings: filter has "!cache/*", which', "Begin it"),
-        (wishes(settings={"filter": "!/[ab]"}), 'eaccelerator_settings: filter has "!/[ab]": OPcache', "Write it with"),
+        (wishes(settings={"filter": "!/[ab]"}), 'eaccelerator_settings: filter has "!/[ab]": OPcache', "Use only these"),
         (wishes(settings={"filter": ["!/a"]}), "eaccelerator_settings: filter is not one line", "Write "),
         (wishes(settings={"cache_dir": "tmp"}), 'eaccelerator_settings: cache_dir "tmp" is not an', "Write one"),
         (
@@ -291,17 +291,17 @@ def test_a_pool_that_may_tells_of_the_cache(pools: list[dict[str, Any]], wanted:
         (wishes(control_pool="shop"), 'eaccelerator_control_pool: there is no pool "shop".', "Use one of: www."),
         (
             wishes({"pools": [{**WWW, "open_basedir": ["/srv"]}]}),
-            "php_pools: open_basedir or chroot keeps every pool from what tells of the cache.",
+            "php_pools: open_basedir or chroot keeps every pool from reading the cache's status scripts.",
             f"Add {DIRECTORY} to open_basedir of one.",
         ),
         (
             wishes({"pools": [WWW], "settings": {"open_basedir": "/srv"}}),
-            "php_pools: open_basedir or chroot keeps every pool from what tells of the cache.",
+            "php_pools: open_basedir or chroot keeps every pool from reading the cache's status scripts.",
             f"Add {DIRECTORY} to open_basedir of one.",
         ),
         (
             wishes({"pools": [{"name": "first"}, {**API, "settings": {"chroot": "/srv"}}]}),
-            'php_pools "www": open_basedir or chroot keeps it from the functions of eaccelerator_api.',
+            'php_pools "www": open_basedir or chroot keeps it from loading the functions of eaccelerator_api.',
             "Write open_basedir as a key",
         ),
         (
@@ -311,21 +311,21 @@ def test_a_pool_that_may_tells_of_the_cache(pools: list[dict[str, Any]], wanted:
         ),
         (
             wishes({"pools": [{**WWW, "php_admin_value": {"opcache.revalidate_freq": 2}}]}),
-            'php_pools "www": sets opcache.revalidate_freq for itself, and shall tell of the cache of all.',
+            'php_pools "www": overrides opcache.revalidate_freq, but is the control pool',
             "Remove it, or name another pool",
         ),
         (
             wishes(settings={"cache_dir": "/srv/cache", "check_mtime": 0}),
-            "eaccelerator_settings: cache_dir without check_mtime: what is on the disk outlives every clear.",
+            "eaccelerator_settings: cache_dir without check_mtime: clearing the cache would leave old scripts on the disk.",
             "Remove one of them.",
         ),
         (wishes(control_users={"a": "12345678"}), "eaccelerator_control_users: there is no control", "Set ha_web_"),
-        (wishes(**{**CONTROL, "control_users": {}}), "eaccelerator_control_users: nobody may see", "Write {NAME:"),
+        (wishes(**{**CONTROL, "control_users": {}}), "eaccelerator_control_users: the control page has no users", "Write {NAME:"),
         (wishes(**{**CONTROL, "control_users": {"a:b": "12345678"}}), 'eaccelerator_control_users: "a:..." is', "Use"),
         (wishes(**{**CONTROL, "control_users": {"a": "short"}}), "eaccelerator_control_users: the password of a", "T"),
         (wishes(**{**CONTROL, "control_users": {"a": "1234567\n8"}}), "eaccelerator_control_users: the password", "T"),
-        (wishes(**{**CONTROL, "control_secret": "short"}), "eaccelerator_control_secret: web servers could", "Give 16"),
-        (wishes(native={"archive": "x"}), "eaccelerator_native: is for PHP 5, and compat serves.", "Remove it"),
+        (wishes(**{**CONTROL, "control_secret": "short"}), "eaccelerator_control_secret: is missing or too short", "Give 16"),
+        (wishes(native={"archive": "x"}), "eaccelerator_native: is for PHP 5, but the provider is compat.", "Remove it"),
     ],
 )
 def test_wrong_is_refused(values: dict[str, Any], problem: str, remedy: str) -> None:

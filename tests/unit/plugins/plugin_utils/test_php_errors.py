@@ -63,7 +63,7 @@ def test_nothing_is_wrong(wishes: dict[str, Any]) -> None:
         ({"settings": []}, "php_settings: not a mapping.", "Write {memory_limit: 256M}."),
         (
             {"settings": {"memory limit": 1}},
-            'php_settings: "memory limit" is no name of a setting.',
+            'php_settings: "memory limit" is not a valid setting name.',
             "Write it as in php.ini: memory_limit.",
         ),
         (
@@ -141,13 +141,13 @@ def test_wrong(wishes: dict[str, Any], problem: str, remedy: str) -> None:
         ({"pm": "event"}, 'unknown pm "event".', "Use one of: dynamic, static, ondemand."),
         (
             {"max_children": 4, "max_spare_servers": 8},
-            "min_spare_servers 1, start_servers 1, max_spare_servers 8, max_children 4 do not follow each other.",
-            "Let each be at most the next, or give max_children alone.",
+            "min_spare_servers 1, start_servers 1, max_spare_servers 8, max_children 4 are not in ascending order.",
+            "Make each at most the next, or set only max_children.",
         ),
         (
             {"min_spare_servers": 4, "start_servers": 2},
-            "min_spare_servers 4, start_servers 2, max_spare_servers 8, max_children 16 do not follow each other.",
-            "Let each be at most the next, or give max_children alone.",
+            "min_spare_servers 4, start_servers 2, max_spare_servers 8, max_children 16 are not in ascending order.",
+            "Make each at most the next, or set only max_children.",
         ),
         (
             {"pm": "static", "start_servers": 2},
@@ -159,7 +159,7 @@ def test_wrong(wishes: dict[str, Any], problem: str, remedy: str) -> None:
             "process_idle_timeout has no meaning with pm dynamic.",
             "Remove it, or use pm: ondemand.",
         ),
-        ({"user": "root"}, "would run as root.", "Choose a user without rights, such as ha-www."),
+        ({"user": "root"}, "would run as root.", "Choose an unprivileged user, such as ha-www."),
         (
             {"user": "a b"},
             'user "a b" is not the name of a user.',
@@ -179,8 +179,8 @@ def test_wrong(wishes: dict[str, Any], problem: str, remedy: str) -> None:
         ),
         ({"env": ["A"]}, "env is not a mapping.", "Write env: {...}."),
         ({"env": {"A B": 1}}, 'env has the name "A ...".', "Use letters, digits, dots and underscores."),
-        ({"env": {"A": "${B}"}}, "env A holds what php-fpm.conf cannot.", "Write one line, without ${."),
-        ({"env": {"A": "b\n[x]"}}, "env A holds what php-fpm.conf cannot.", "Write one line, without ${."),
+        ({"env": {"A": "${B}"}}, "env A has characters that php-fpm.conf cannot hold.", "Write one line, without ${."),
+        ({"env": {"A": "b\n[x]"}}, "env A has characters that php-fpm.conf cannot hold.", "Write one line, without ${."),
         (
             {"php_admin_value": {"disable_functions": ["exec"]}},
             "php_admin_value disable_functions is not one line.",
@@ -213,7 +213,7 @@ def test_wrong_pool(pool: dict[str, Any], problem: str, remedy: str) -> None:
 @pytest.mark.parametrize(
     ("pools", "problem", "remedy"),
     [
-        ([WWW, WWW], "a pool of this name stands above.", "Give each a name of its own."),
+        ([WWW, WWW], "another pool has the same name.", "Give each a name of its own."),
         (
             [WWW, {"name": "api", "socket": "/run/php/ha-web-www.sock"}],
             "pool www has the socket /run/php/ha-web-www.sock.",
@@ -235,8 +235,8 @@ def test_shared_sessions_need_the_same_user_everywhere() -> None:
     told = php_errors({**RIGHT, "sessions": {"store": "shared"}, "pools": [{"name": "api", "user": "ha-api"}]})
     assert told == report(
         (
-            'php_pools[0] "api": shared sessions, and nothing says that ha-api is the same user on all web servers.',
-            "Give uid, the same for all of them: storage knows users by number.",
+            'php_pools[0] "api": sessions are shared, but user ha-api has no fixed uid.',
+            "Set uid, the same on all web servers: shared storage identifies users by number.",
         )
     )
 
@@ -257,11 +257,11 @@ KNOWN = ["php-redis", "php8.2-cli", "php8.2-fpm", "php8.2-mysql", "php8.4-fpm"]
     ("wanted", "version", "told"),
     [
         (["php8.2-fpm", "php-redis"], "8.2", ""),
-        (["php8.3-fpm"], "8.3", report(("php_version: apt knows no PHP 8.3.", "It knows: 8.2, 8.4."))),
+        (["php8.3-fpm"], "8.3", report(("php_version: PHP 8.3 is not available from apt.", "Available: 8.2, 8.4."))),
         (
             ["php8.2-fpm", "php8.2-mysqli"],
             "8.2",
-            report(("php_extensions: apt knows no package php8.2-mysqli.", "Did you mean php8.2-mysql?")),
+            report(("php_extensions: package php8.2-mysqli is not available from apt.", "Did you mean php8.2-mysql?")),
         ),
     ],
 )
@@ -317,7 +317,7 @@ def test_php_evaluates_what_is_meant_so(value: Any, written: str) -> None:
         ("apc.shm_size", "1 gib", "apc.shm_size 1 gib has a unit that PHP does not know.", "Write 1G."),
         ("error_reporting", "E_ALL & ~E_DEPRECATE", "error_reporting has E_DEPRECATE, which PHP does not know.", ""),
         ("error_reporting", "all", "error_reporting has all, which PHP does not know.", ""),
-        ("error_reporting", "(E_ALL", 'error_reporting "(E_ALL" is no level of errors.', ""),
+        ("error_reporting", "(E_ALL", 'error_reporting "(E_ALL" is not a valid error level.', ""),
     ],
 )
 def test_values_that_php_misreads(name: str, value: str, problem: str, remedy: str) -> None:

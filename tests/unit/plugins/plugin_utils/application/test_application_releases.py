@@ -267,10 +267,10 @@ def test_new_path_replaces_nothing_made_by_hand(servers: Servers, by_hand: dict,
     write(release := (servers.home("b") / "current").resolve(), by_hand)
     servers.keys.update(keys)
     ((path, content),) = by_hand.items()
-    with pytest.raises(ReleaseError, match=f"on b, .* has not brought: {release / path}. Move"):
+    with pytest.raises(ReleaseError, match=f"on b, .* not from its source: {release / path}. Move"):
         servers.plan("same")
     servers.deploy("new", "3")
-    with pytest.raises(ReleaseError, match="has not brought"):
+    with pytest.raises(ReleaseError, match="not from its source"):
         servers.deploy("former")
     assert (release / path).read_text() == content
     (release / path).unlink()

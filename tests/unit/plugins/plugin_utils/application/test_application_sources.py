@@ -85,11 +85,11 @@ def test_links_stay_inside() -> None:
 @pytest.mark.parametrize(
     ("made_by", "words"),
     [
-        ("", "is not there, seen from /"),
+        ("", "does not exist, relative to /"),
         ("mkdir x", "has no files"),
-        ("touch x", "is no whole archive"),
-        ("echo '<html>Not found' >x", "is no whole archive"),
-        ("python3 -m zipfile -c x shop; truncate -s -30 x", "is no whole archive"),
+        ("touch x", "is not a complete archive"),
+        ("echo '<html>Not found' >x", "is not a complete archive"),
+        ("python3 -m zipfile -c x shop; truncate -s -30 x", "is not a complete archive"),
         ("tar czf x shop; truncate -s -4 x", "cannot be read"),
         ("tar cf x shop; truncate -s 1024 x", "cut short"),
         ("cd shop; tar cPf ../x ../shop", "lies outside it"),

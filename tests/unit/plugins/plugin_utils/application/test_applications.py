@@ -10,8 +10,6 @@ from typing import Any
 import pytest
 from ansible_collections.lvs.ha_web.plugins.filter.application import (
     applications,
-    release_moment,
-    release_problems,
     with_applications,
 )
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._application import declaration, derived
@@ -36,7 +34,7 @@ BLOG = {"name": "blog", "kind": "WordPress", "source": "blog/", "server_names": 
         ({"ref": 1.10}, "in quotes"),
         ({"local": ["../x"]}, "is not a path inside a release"),
         ({"public": "/var/www"}, "is not a path inside a release"),
-        ({"local": ["var", "var/log"]}, "var/log lies in var"),
+        ({"local": ["var", "var/log"]}, "var/log is inside var"),
         ({"local": "web", "public": "web/"}, "holds the document root"),
         ({"shared": "uploads"}, "there is no storage host"),
         ({"files": {"config.php": "files/config.php"}}, "Write its content, not its path"),
@@ -54,7 +52,7 @@ def test_what_is_wrong_is_told_with_the_topology(keys: dict[str, Any], words: st
 def test_two_need_names_of_their_own() -> None:
     named = {**SHOP, "name": "b", "server_names": ["b.example"]}
     assert not report_of(short(ha_web_applications=[SHOP, named]))
-    assert "stands above" in report_of(short(ha_web_applications=[SHOP, SHOP]))
+    assert "has the same name" in report_of(short(ha_web_applications=[SHOP, SHOP]))
     assert "answers to all names" in report_of(short(ha_web_applications=[SHOP, {**SHOP, "name": "b"}]))
     assert "has the server name" in report_of(short(ha_web_applications=[named, {**named, "name": "c"}]))
 
@@ -100,16 +98,6 @@ def test_pool_of_another_user_can_enter_the_share_of_sessions(more: dict[str, An
     assert [
         one.mode for one in build(short(storage={"store1": "192.0.2.31"}, **variables)).nodes["store1"].exports
     ] == [mode]
-
-
-def test_the_same_problem_is_told_once() -> None:
-    results = [{"host": "a", "msg": "full"}, {"host": "b"}, {"host": "c", "msg": "full"}]
-    assert release_problems(results) == "On a, c: full"
-
-
-def test_the_moment_leaves_time_to_tell_all_servers() -> None:
-    held = [{"began": 10, "ended": 12}, {"began": 12, "ended": 14}]
-    assert release_moment(held, {"ended": 30}) == {"at": 37, "lead": 7}
 
 
 def test_the_manual_has_every_key() -> None:

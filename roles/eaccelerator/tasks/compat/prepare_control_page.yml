@@ -1,22 +1,22 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Look for nginx
+- name: Look for nginx's include directory
   ansible.builtin.stat:
     path: "{{ __eaccelerator_snippets }}"
   register: __eaccelerator_nginx
 
-- name: Stop where nginx would not read it
+- name: Fail if nginx is not set up
   ansible.builtin.fail:
-    msg: "The control page needs nginx, and ha_web_eaccelerator_port is set: let the role nginx come before."
+    msg: "The control page needs nginx, and ha_web_eaccelerator_port is set: run the role nginx first."
   when: not ansible_check_mode and not __eaccelerator_nginx.stat.exists
 
-- name: Install what hashes passwords
+- name: Install openssl
   lvs.ha_web.ensure:
     role: "{{ __eaccelerator_role }}"
     steps: [apt: {name: openssl}]
   register: __eaccelerator_openssl
 
-- name: Hash the passwords
-  ansible.builtin.import_tasks: passwords.yml
+- name: Hash the control page's passwords
+  ansible.builtin.import_tasks: hash_passwords.yml
   when: not ansible_check_mode or __eaccelerator_openssl is not changed

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# Over FastCGI: on the command line eAccelerator has no memory to share, and says that it is there all the same.
-- name: Ask PHP for a proof
+# Over FastCGI: on the command line eAccelerator has no shared memory, but still reports itself as loaded.
+- name: Test eAccelerator in PHP-FPM
   lvs.ha_web.opcache_info:
     socket: "{{ eaccelerator_native.socket }}"
     script: "{{ __eaccelerator_probe }}"
@@ -10,5 +10,5 @@
   register: __eaccelerator_proof
   retries: 5
   delay: 1
-  # Whoever has asked tells the fault.
+  # The caller reports the fault.
   ignore_errors: true

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Ask nginx for the control page
+- name: Request the control page
   ansible.builtin.uri: &page
     url: http://127.0.0.1:{{ __eaccelerator_port }}/
     status_code: [401]
@@ -9,7 +9,7 @@
   failed_when: false
   check_mode: false
 
-- name: Have nginx serve it
+- name: Reload nginx if the control page is missing
   when: __eaccelerator_page.status | default(0) != 401
   block:
     - name: Reload nginx
@@ -17,7 +17,7 @@
         name: nginx
         state: reloaded
 
-    - name: Ask again for the control page
+    - name: Request the control page again
       ansible.builtin.uri: *page
       register: __eaccelerator_again
       failed_when: false
@@ -25,11 +25,11 @@
       retries: 5
       delay: 1
 
-    - name: Stop where nginx does not serve it
+    - name: Check that nginx serves the control page
       ansible.builtin.assert:
         that: __eaccelerator_again.status | default(0) == 401
         fail_msg: >-
           nginx of {{ inventory_hostname }} does not serve the control page at 127.0.0.1:{{ __eaccelerator_port }}:
-          {{ __eaccelerator_again.msg | default('no answer') }}. Where something else listens there, choose another
-          ha_web_eaccelerator_port; /var/log/nginx/error.log has nginx's words.
+          {{ __eaccelerator_again.msg | default('no answer') }}. If something else listens there, choose another
+          ha_web_eaccelerator_port. See /var/log/nginx/error.log.
         quiet: true

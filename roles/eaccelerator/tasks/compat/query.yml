@@ -1,20 +1,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# Whoever has asked sees to an answer that is missing or wrong.
-- name: Ask PHP-FPM what serves
+# The caller handles a missing or wrong answer.
+- name: Query the opcode cache's status
   lvs.ha_web.opcache_info:
     socket: "{{ __eaccelerator_made.socket }}"
     script: "{{ __eaccelerator_made.admin_path }}/opcache.php"
   register: __eaccelerator_proof
   failed_when: false
-  # A worker of before a reload may still answer.
+  # After a reload, an old worker may still answer.
   until: __eaccelerator_reloaded is not defined or __eaccelerator_otherwise is falsy
   retries: 10
   delay: 1
   ignore_errors: true
 
-- name: Tell what serves
+- name: Record which opcode cache is in use
   ansible.builtin.set_fact:
     eaccelerator_effective: >-
       OPcache {{ said.opcache }}{{ apcu }} on PHP {{ said.php }}, in place of eAccelerator{{ idle }}

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# The same password gives the same hash: the salt comes from who it is for.
-- name: Hash the passwords
+# The same password gives the same hash: the salt comes from the names of host and user.
+- name: Hash the control page's passwords
   ansible.builtin.command:
     argv: [openssl, passwd, "-6", -stdin, -salt, "{{ salt[:16] }}"]
     stdin: "{{ item.value }}"

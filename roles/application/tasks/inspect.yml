@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: See which releases it has
+- name: Read the installed releases
   lvs.ha_web.release: &look
     step: look
     applications: "{{ __application_all }}"
@@ -9,9 +9,9 @@
   register: __application_seen
 
 - name: Choose a leader
-  ansible.builtin.import_tasks: lead.yml
+  ansible.builtin.import_tasks: choose_leader.yml
 
-- name: Ask those too that the limit leaves out
+- name: Read the releases of servers outside the limit
   lvs.ha_web.release: *look
   delegate_to: "{{ item }}"
   loop: "{{ ha_web_topology.groups.web | reject('in', ansible_play_hosts_all) if __application_leads else [] }}"
