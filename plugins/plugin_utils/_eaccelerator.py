@@ -135,7 +135,9 @@ def compat(values: Mapping[str, Any]) -> tuple[Compat, list[Problem]]:
     _reached(problems, made, pools, of_php)
     _control(problems, values)
     if values.get("native"):
-        problems.add("eaccelerator_native", "is for PHP 5, but the provider is compat.", "Remove it, or use provider native.")
+        problems.add(
+            "eaccelerator_native", "is for PHP 5, but the provider is compat.", "Remove it, or use provider native."
+        )
     return made, problems.found
 
 
@@ -155,7 +157,7 @@ def native(settings: Any) -> tuple[dict[str, str], list[Problem]]:
     found |= {name: _on(_switch(entry, name, True)) for name in _SWITCHES if name in found}
     if found.get("check_mtime") == "0" and found.get("shm_only") != "1" and not found.get("allowed_admin_path"):
         entry.problem(
-            "without check_mtime old scripts are served from the disk, even after a restart, and no script may clear it.",
+            "without check_mtime old scripts are served from the disk, even after a restart, and nothing may clear it.",
             "Set shm_only: true, or allowed_admin_path to a script that calls eaccelerator_clear().",
         )
     return found, problems.found
@@ -216,7 +218,7 @@ def _choose(
             elif own:
                 problems.add(
                     f'php_pools "{pool.name}"',
-                    f"overrides {setting}, but is the control pool, which reports the cache of all pools.",
+                    f"overrides {setting}, but is the control pool.",
                     "Remove it, or name another pool in eaccelerator_control_pool.",
                 )
     elif wanted and wanted not in [pool.name for pool in pools]:

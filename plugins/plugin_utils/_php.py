@@ -155,7 +155,9 @@ def unknown_packages(wanted: Sequence[str], known: Collection[str], version: str
         return
     if f"php{version}-fpm" not in known:
         found = sorted(name[3:-4] for name in known if re.fullmatch(r"php[0-9.]+-fpm", name))
-        offers = f"Available: {', '.join(found)}." if found else "No version is available: are the package lists complete?"
+        offers = (
+            f"Available: {', '.join(found)}." if found else "No version is available: are the package lists complete?"
+        )
         yield Problem("php_version", f"PHP {version} is not available from apt.", offers)
         return
     for name in wanted:
@@ -184,7 +186,9 @@ def _misread(name: str, value: Any) -> tuple[str, str] | None:
     if name == "error_reporting" and not isinstance(value, bool) and whole(text) is None:
         unknown = sorted({*re.findall(r"\w*[A-Za-z]\w*", text)} - _ERRORS)
         if unknown or not _EVALUATED.fullmatch(text) or text.count("(") != text.count(")"):
-            what = f"has {unknown[0]}, which PHP does not know" if unknown else f"{quote(text)} is not a valid error level"
+            what = (
+                f"has {unknown[0]}, which PHP does not know" if unknown else f"{quote(text)} is not a valid error level"
+            )
             return f"{name} {what}.", "Write it as in php.ini: E_ALL & ~E_DEPRECATED."
     return None
 
@@ -195,7 +199,9 @@ def _settings(problems: Problems, value: Any, several_users: bool) -> None:
         return
     for name, setting in value.items():
         if not _SETTING.fullmatch(name):
-            problems.add(_SETTINGS, f"{quote(name)} is not a valid setting name.", "Write it as in php.ini: memory_limit.")
+            problems.add(
+                _SETTINGS, f"{quote(name)} is not a valid setting name.", "Write it as in php.ini: memory_limit."
+            )
         elif isinstance(setting, (list, dict)) or not str(setting).isprintable():
             problems.add(_SETTINGS, f"{name} is not one line.", "Write a word, a number or a boolean.")
         elif misread := _misread(name, setting):
@@ -328,7 +334,9 @@ def _php(entry: Entry, name: str, sessions: Sessions, path: str, terminate: int)
             elif value is None or isinstance(value, (list, dict)):
                 entry.problem(f"{key} {setting} is not one line.", "Write a word, a number or a boolean.")
             elif not str(value).isprintable() or "${" in str(value):
-                entry.problem(f"{key} {setting} has characters that php-fpm.conf cannot hold.", "Write one line, without ${.")
+                entry.problem(
+                    f"{key} {setting} has characters that php-fpm.conf cannot hold.", "Write one line, without ${."
+                )
             elif key == "env":
                 values[f"env[{setting}]"] = escaped(str(value))
             elif misread := _misread(setting, value):

@@ -63,7 +63,9 @@ def unpack(path: Path, work: Path) -> None:
         Tally(work).add(entries=_zip64_entries(path))
         _extract(_of_zip(path, tally), work.resolve(), tally)
     else:
-        raise ReleaseError("is not a complete archive. Fetch it again, or pack it as zip, or as tar with gzip, bzip2 or xz.")
+        raise ReleaseError(
+            "is not a complete archive. Fetch it again, or pack it as zip, or as tar with gzip, bzip2 or xz."
+        )
 
 
 def _extract(members: Iterator[_Member], work: Path, tally: Tally) -> None:

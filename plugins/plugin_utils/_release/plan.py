@@ -76,7 +76,9 @@ def plan(
     lacking = [host for host in switching if made.release not in seen[host]["has"]]
     full = [f"{host} has {seen[host]['free'] >> 20} MiB" for host in lacking if seen[host]["free"] < room]
     if full:
-        raise ReleaseError(f"it needs {(room >> 20) + 1} MiB in {application.home}, and {', '.join(full)}. Free disk space.")
+        raise ReleaseError(
+            f"it needs {(room >> 20) + 1} MiB in {application.home}, and {', '.join(full)}. Free disk space."
+        )
     if lacking and not made.archive:
         holder = next((host for host, one in seen.items() if made.release in one["has"]), "")
         if not holder:

@@ -11,6 +11,8 @@
     role: "{{ __eaccelerator_role }}"
     steps: "{{ __eaccelerator_compat_steps }}"
     reload: &reload "{{ not __reload_later | default(false) }}"
+  # Requests wait during a reload, so one node reloads at a time.
+  throttle: "{{ 0 if __reload_later | default(false) else 1 }}"
   register: __eaccelerator_done
 
 - name: Write or remove the control page

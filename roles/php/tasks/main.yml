@@ -18,4 +18,6 @@
     role: "{{ __php_role }}"
     steps: "{{ __php_steps.run }}"
     reload: "{{ not __reload_later | default(false) }}"
+  # Requests wait during a reload, so one node reloads at a time.
+  throttle: "{{ 0 if __reload_later | default(false) else 1 }}"
   register: __php_done

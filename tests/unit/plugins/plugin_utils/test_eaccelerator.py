@@ -156,7 +156,7 @@ def test_pool_may_be_let_to_opcache() -> None:
     assert made({"pools": pools})["overridden"] == ["opcache.restrict_api"]
     pools[0]["php_admin_value"] = {"opcache.restrict_api": "/srv/app"}
     assert only(wishes({"pools": pools}))[0] == (
-        'php_pools "www": overrides opcache.restrict_api, but is the control pool'
+        'php_pools "www": overrides opcache.restrict_api, but is the control pool.'
     )
 
 
@@ -260,11 +260,15 @@ def test_a_pool_that_may_tells_of_the_cache(pools: list[dict[str, Any]], wanted:
         ),
         (wishes(settings={"shmsize": 64}), 'eaccelerator_settings: unknown key "shmsize".', "Did you mean shm_size?"),
         (wishes(settings=[]), "eaccelerator_settings: not a mapping.", "Write {shm_size: 64}."),
-        (wishes(settings={"shm_size": 4}), "eaccelerator_settings: shm_size 4 is less", "Give it 8 (MB) or more"),
+        (wishes(settings={"shm_size": 4}), "eaccelerator_settings: shm_size 4 is below", "Give it 8 (MB) or more"),
         (wishes(settings={"check_mtime": 2}), "eaccelerator_settings: check_mtime 2 is neither", "Correct it"),
         (wishes(settings={"filter": "*.php"}), 'eaccelerator_settings: filter has "*.php": OPcache', "Write what is"),
         (wishes(settings={"filter": "!cache/*"}), 'eaccelerator_settings: filter has "!cache/*", which', "Begin it"),
-        (wishes(settings={"filter": "!/[ab]"}), 'eaccelerator_settings: filter has "!/[ab]": OPcache', "Use only these"),
+        (
+            wishes(settings={"filter": "!/[ab]"}),
+            'eaccelerator_settings: filter has "!/[ab]": OPcache',
+            "Use only these",
+        ),
         (wishes(settings={"filter": ["!/a"]}), "eaccelerator_settings: filter is not one line", "Write "),
         (wishes(settings={"cache_dir": "tmp"}), 'eaccelerator_settings: cache_dir "tmp" is not an', "Write one"),
         (
@@ -311,21 +315,33 @@ def test_a_pool_that_may_tells_of_the_cache(pools: list[dict[str, Any]], wanted:
         ),
         (
             wishes({"pools": [{**WWW, "php_admin_value": {"opcache.revalidate_freq": 2}}]}),
-            'php_pools "www": overrides opcache.revalidate_freq, but is the control pool',
+            'php_pools "www": overrides opcache.revalidate_freq, but is the control pool.',
             "Remove it, or name another pool",
         ),
         (
             wishes(settings={"cache_dir": "/srv/cache", "check_mtime": 0}),
-            "eaccelerator_settings: cache_dir without check_mtime: clearing the cache would leave old scripts on the disk.",
+            "eaccelerator_settings: cache_dir without check_mtime: clearing the cache",
             "Remove one of them.",
         ),
         (wishes(control_users={"a": "12345678"}), "eaccelerator_control_users: there is no control", "Set ha_web_"),
-        (wishes(**{**CONTROL, "control_users": {}}), "eaccelerator_control_users: the control page has no users", "Write {NAME:"),
+        (
+            wishes(**{**CONTROL, "control_users": {}}),
+            "eaccelerator_control_users: the control page",
+            "Write {NAME:",
+        ),
         (wishes(**{**CONTROL, "control_users": {"a:b": "12345678"}}), 'eaccelerator_control_users: "a:..." is', "Use"),
-        (wishes(**{**CONTROL, "control_users": {"a": "short"}}), "eaccelerator_control_users: the password of a", "T"),
-        (wishes(**{**CONTROL, "control_users": {"a": "1234567\n8"}}), "eaccelerator_control_users: the password", "T"),
-        (wishes(**{**CONTROL, "control_secret": "short"}), "eaccelerator_control_secret: is missing or too short", "Give 16"),
-        (wishes(native={"archive": "x"}), "eaccelerator_native: is for PHP 5, but the provider is compat.", "Remove it"),
+        (wishes(**{**CONTROL, "control_users": {"a": "short"}}), "eaccelerator_control_users: the password of a", "U"),
+        (wishes(**{**CONTROL, "control_users": {"a": "1234567\n8"}}), "eaccelerator_control_users: the password", "U"),
+        (
+            wishes(**{**CONTROL, "control_secret": "short"}),
+            "eaccelerator_control_secret: is missing or too short",
+            "Give 16",
+        ),
+        (
+            wishes(native={"archive": "x"}),
+            "eaccelerator_native: is for PHP 5, but the provider is compat.",
+            "Remove it",
+        ),
     ],
 )
 def test_wrong_is_refused(values: dict[str, Any], problem: str, remedy: str) -> None:

@@ -180,7 +180,11 @@ def test_wrong(wishes: dict[str, Any], problem: str, remedy: str) -> None:
         ({"env": ["A"]}, "env is not a mapping.", "Write env: {...}."),
         ({"env": {"A B": 1}}, 'env has the name "A ...".', "Use letters, digits, dots and underscores."),
         ({"env": {"A": "${B}"}}, "env A has characters that php-fpm.conf cannot hold.", "Write one line, without ${."),
-        ({"env": {"A": "b\n[x]"}}, "env A has characters that php-fpm.conf cannot hold.", "Write one line, without ${."),
+        (
+            {"env": {"A": "b\n[x]"}},
+            "env A has characters that php-fpm.conf cannot hold.",
+            "Write one line, without ${.",
+        ),
         (
             {"php_admin_value": {"disable_functions": ["exec"]}},
             "php_admin_value disable_functions is not one line.",

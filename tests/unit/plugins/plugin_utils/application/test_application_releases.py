@@ -191,7 +191,7 @@ def test_of_two_runs_one_stops(servers: Servers) -> None:
     node.prepare(early, early["archive"], True)
     servers.deploy("new", "3")
     for _again in range(2):
-        with pytest.raises(ReleaseError, match="somebody else"):
+        with pytest.raises(ReleaseError, match="another run"):
             node.hold(early)
         node.prepare(early, early["archive"], True)
 

@@ -72,7 +72,7 @@ def test_ref_is_taken_and_not_what_lies_in_the_folder() -> None:
     first = packed("shop").name
     assert packed("shop", f"cd shop; git init -q; {COMMIT}; git tag v1; echo >>public/index.php").name != first
     assert packed("shop", ref="v1").name == first.replace("shop", "v1")
-    with pytest.raises(ReleaseError, match="gives no v2"):
+    with pytest.raises(ReleaseError, match="cannot provide v2"):
         packed("shop", ref="v2")
 
 
@@ -263,7 +263,7 @@ def forge(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[tuple[str
 )
 def test_login_is_in_no_message_and_no_command(forge: tuple[str, list[str]], written: str, login: str) -> None:
     address, logins = forge
-    with pytest.raises(ReleaseError, match="gives no HEAD") as refused:
+    with pytest.raises(ReleaseError, match="cannot provide HEAD") as refused:
         packed(f"http://{written}@{address}")
     logins.append(login)
     assert packed(f"http://{written}@{address}").name == packed("shop").name
