@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # What happens to a cluster in its life. The lab injects each fault that the inventory's lab_faults names, measures it
 # from the outside client and holds it against the topology's bounds: tests/lab/faults/. Then come the tests in the
-# scenario's side_effects/, which break and mend.
+# scenario's side_effects/, which break and repair.
 ---
 - name: Break the cluster in every way that it must survive
   hosts: localhost
@@ -31,7 +31,7 @@
       changed_when: true
       register: faults
 
-    - name: What they cost
+    - name: Show the measured outages
       ansible.builtin.debug:
         msg: "{{ faults.results | map(attribute='stdout') | join('\n') }}\n"
       when: faults.results | length > 0

@@ -13,8 +13,8 @@ version_added: 0.3.0
 author:
   - The lvs.ha_web authors (@lvs)
 description:
-  - Asks the host for its time a few times over Ansible's own connection. The quickest answer tells best; half of the
-    time it took is what remains uncertain.
+  - Asks the host for its time a few times over Ansible's own connection. The quickest answer is used; the
+    uncertainty is half of its round trip.
   - So times of different hosts can be put in one order, also where their clocks are not synchronised.
 requirements:
   - C(date) of the host must know C(%N), as those of GNU and busybox do
@@ -35,7 +35,7 @@ EXAMPLES = r"""
   lvs.ha_web.clock_offset:
   register: lvs1_clock
 
-- name: Stop where one is wrong
+- name: Check the offset
   ansible.builtin.assert:
     that: lvs1_clock.offset_s | abs - lvs1_clock.uncertainty_s < 0.5
 """

@@ -8,26 +8,26 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: http_probe
-short_description: Ask an HTTP service steadily, and tell what became of each request
+short_description: Send HTTP requests at a fixed rate, and record each result
 version_added: 0.3.0
 author:
   - The lvs.ha_web authors (@lvs)
 description:
-  - Sends requests over HTTP at a fixed rate from the host, each over a new connection, none of them again, and whatever
-    became of the earlier ones. So every gap in the service shows, as a client outside of the cluster sees it.
+  - Sends requests over HTTP at a fixed rate from the host, each over a new connection, without retries and without
+    waiting for earlier ones. So every outage shows as a client outside the cluster sees it.
   - A request fails when its answer is missing, cut short, later than O(timeout), or of a status from 400 on.
   - It ends by itself after O(seconds) and O(timeout). To have something happen meanwhile, name a file in O(dest).
 options:
   address:
-    description: The IPv4 or IPv6 address that is asked.
+    description: The IPv4 or IPv6 address to connect to.
     type: str
     required: true
   port:
-    description: The TCP port. TLS is not spoken.
+    description: The TCP port. TLS is not supported.
     type: int
     default: 80
   path:
-    description: What is asked for.
+    description: The path to request.
     type: str
     default: /
   host:
@@ -35,7 +35,7 @@ options:
     type: str
     default: ""
   rate:
-    description: Requests a second, 1000 at most. A gap is measured to one part in so many of a second.
+    description: Requests a second, 1000 at most. It sets the resolution at which an outage is measured.
     type: float
     default: 100
   seconds:
@@ -60,7 +60,7 @@ options:
     type: path
 attributes:
   check_mode:
-    description: Asks nothing.
+    description: Sends no requests.
     support: none
   diff_mode:
     description: Changes nothing but O(dest).
@@ -73,14 +73,14 @@ extends_documentation_fragment:
 """
 
 EXAMPLES = r"""
-- name: Ask a service for five seconds
+- name: Probe a service for five seconds
   lvs.ha_web.http_probe:
     address: 192.0.2.100
     host: www.example.org
     seconds: 5
   register: lvs1_probe
 
-- name: Stop where a request failed, or one in a hundred was slow
+- name: Check failures and the 99th percentile of latency
   ansible.builtin.assert:
     that:
       - reading.failed == 0
@@ -88,7 +88,7 @@ EXAMPLES = r"""
   vars:
     reading: "{{ lvs1_probe.samples | lvs.ha_web.probe_reading }}"
 
-- name: Ask in the background, for a minute at most
+- name: Probe in the background, for a minute at most
   lvs.ha_web.http_probe:
     address: 192.0.2.100
     seconds: 60
@@ -148,7 +148,7 @@ samples:
     again:
       description:
         - How often the connection's first packet was sent again, which happens after a second without an answer. With a
-          O(timeout) above 1 it tells what was lost from what was late.
+          O(timeout) above 1 it distinguishes lost requests from late ones.
         - Linux counts it; elsewhere it is 0.
       type: int
       sample: 0
@@ -177,7 +177,7 @@ def refusal(wanted: dict[str, Any]) -> str:
     try:
         ipaddress.ip_address(wanted["address"])
     except ValueError:
-        return f"address {wanted['address']!r} is no IP address."
+        return f"address {wanted['address']!r} is not an IP address."
     for name in ("path", "host"):
         if not wanted[name].isprintable() or " " in wanted[name]:
             return f"{name} {wanted[name]!r} would break the request: no blanks, no control characters."

@@ -38,7 +38,7 @@ all:
     lab_image: stack
     # The image holds the packages: no need to look for newer ones.
     packages_cache_valid_time: 31536000
-    # One of each kind; `make soak PART=faults` injects all, several times.
+    # One of each kind, besides side_effects/test_failover.py; `make soak PART=faults` injects all, several times.
     lab_faults:
       - keepalived-kill
       - keepalived-kill-everywhere
@@ -50,5 +50,4 @@ all:
       - web-server-stop
       - web-server-hangs
       - all-web-servers-stop
-      - download  # across a power loss of the master
       - bad-configuration

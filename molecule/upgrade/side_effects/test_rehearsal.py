@@ -131,7 +131,7 @@ def test_wrong_wishes_are_told_at_once(cluster: Cluster, out: Path) -> None:
         "Nothing was broken.",
         "rehearse_kill is 'bang'. It must be keepalived, interface or host.",
         "rehearse_director is lvs9. The directors are lvs1, lvs2.",
-        "web1 is to measure and is of the group web.",
+        "web1 is the probe host, and is in the group web.",
         "rehearse_rate is 5000. It must be from 10 to 1000.",
     ):
         assert words in said

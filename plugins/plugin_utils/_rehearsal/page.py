@@ -19,12 +19,12 @@ _VERDICTS = {
     "broken off": ("fair", "broken off"),
 }
 _EVENTS = {
-    "begun": "Measuring begins",
+    "begun": "Probe starts",
     "killed": "Broken",
-    "moved": "The other takes over",
+    "moved": "Takeover",
     "restored": "Restored",
-    "returned": "Back as before",
-    "ended": "Measuring ends",
+    "returned": "Recovered",
+    "ended": "Probe stops",
 }
 _PHASES = {"baseline": "before", "takeover": "failure", "return": "way back"}
 _WIDE, _NARROW = (900, 300), (390, 270)
@@ -207,7 +207,7 @@ def _events(report: Mapping[str, Any]) -> Iterator[str]:
         off = f", \u00b1 {event['uncertainty_s']:.2f} s" if event["uncertainty_s"] >= 0.005 else ""
         since = f"{event['since_kill_s']:+.2f} s".replace("-", "\u2212")
         yield f"<li><b>{number}</b><span>{since}</span><div>{_EVENTS[event['event']]}: {_safe(event['text'])}"
-        yield f"<small>{_safe(event['at'][11:23])} UTC, told by {_safe(event['told_by'])}{off}</small></div></li>"
+        yield f"<small>{_safe(event['at'][11:23])} UTC, recorded by {_safe(event['told_by'])}{off}</small></div></li>"
     yield "</ol>"
     yield from (f'<p class="note">{_safe(note)}</p>' for note in report["notes"])
     yield "</section>\n"
@@ -232,11 +232,11 @@ def _method(report: Mapping[str, Any]) -> Iterator[str]:
         else "The outage is from sending the first request that failed to sending the last before the service was well"
     )
     yield f"""<section><h2>How this was measured</h2>
-<p>{probe}, which is no part of the cluster, asked for {_safe(report["url"])} {report["rate"]:g} times a second, each
+<p>{probe}, which is outside the cluster, requested {_safe(report["url"])} {report["rate"]:g} times a second, each
 time over a new connection and never twice, whatever became of earlier requests. A request has failed when its answer is
 missing, cut short, an HTTP error, or later than {report["timeout_s"]:g} s. {outage}, by the clock of {probe} alone.</p>
 <p>The bound is what VRRP promises by the cluster's configuration: the adverts that must be missed, and the next
 director's skew. Another {report["tolerance_s"]:g} s are granted to the machines' own scheduling.</p>
-<p>Other events were told by the clocks of other hosts, which were compared with that of {probe} before. They are right
+<p>Other events were timed by the clocks of other hosts, which were compared with that of {probe} before. They are right
 to \u00b1 {report["clock_uncertainty_s"]:.2f} s at worst. The outage does not depend on them.</p></section>
 """

@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 from .._topology.tiers import TIERS
 
 KILLS = ("keepalived", "interface", "host")
-# By wish, its least and its most.
+# The limits of each option.
 _BETWEEN = {
     "rate": (10, 1000),
     "timeout": (0.05, 0.99),
@@ -72,7 +72,7 @@ def vips(routers: Sequence[Mapping[str, Any]]) -> list[str]:
     return [_canonical(vip) for router in routers for vip in router["vips"]]
 
 
-class Wishes(NamedTuple):
+class Options(NamedTuple):
     """What the user asks for; empty is the default. Times are seconds."""
 
     kill: str
@@ -91,7 +91,7 @@ class Wishes(NamedTuple):
     limit: str
 
 
-class Said(NamedTuple):
+class Director(NamedTuple):
     """What is known of a director: its own words, none where it is out of reach, and variables of the inventory."""
 
     name: str
@@ -106,13 +106,13 @@ class _Planner:
         self,
         topology: Mapping[str, Any],
         groups: Mapping[str, Sequence[str]],
-        said: Sequence[Said],
-        wishes: Wishes,
+        directors: Sequence[Director],
+        options: Options,
     ) -> None:
         self.topology = topology
         self.groups = groups
-        self.said = {one.name: one for one in said}
-        self.wishes = wishes
+        self.directors = {one.name: one for one in directors}
+        self.options = options
         self.names = [director["name"] for director in topology["directors"]]
         self.routers: list[Mapping[str, Any]] = topology["virtual_routers"]
         self.errors: list[str] = []
@@ -122,7 +122,7 @@ class _Planner:
         self.errors.append(text)
 
     def plan(self) -> dict[str, Any]:
-        self._check_wishes()
+        self._check_options()
         probe = self._probe()
         service = self._service()
         self._read_directors()
@@ -138,10 +138,10 @@ class _Planner:
             return {"errors": self.errors}
         priorities: Mapping[str, int] = router["priorities"]
         peers = sorted((name for name in self.names if name != director), key=lambda name: -priorities[name])
-        own = self.said[director]
+        own = self.directors[director]
         plan = {
             "errors": [],
-            **{name: getattr(self.wishes, name) for name in ("kill", *_BETWEEN)},
+            **{name: getattr(self.options, name) for name in ("kill", *_BETWEEN)},
             "director": director,
             "heir": peers[0],
             "directors": self.names,
@@ -149,9 +149,9 @@ class _Planner:
             "router": router["name"],
             "address": service["address"],
             "port": service["port"],
-            "path": self.wishes.path,
-            "host": self.wishes.host or service["virtual_host"],
-            "url": _url(service["address"], service["port"], self.wishes.path),
+            "path": self.options.path,
+            "host": self.options.host or service["virtual_host"],
+            "url": _url(service["address"], service["port"], self.options.path),
             "probe": probe,
             "device": device,
             "bound_s": router["failover_s"],
@@ -163,43 +163,43 @@ class _Planner:
             "fixed_vips": vips([one for one in self.routers if self._preempts(one, director)]),
             "vips": vips(self.routers),
             # Whatever happens, the load ends after so long.
-            "life_s": math.ceil(self.wishes.baseline_s + 2 * self.wishes.return_s + self.wishes.down_s + 120),
+            "life_s": math.ceil(self.options.baseline_s + 2 * self.options.return_s + self.options.down_s + 120),
         }
         return {**plan, "warning": warning(plan)}
 
     def _preempts(self, router: Mapping[str, Any], director: str) -> bool:
-        return self.said[director].preempt if router["preempt"] is None else bool(router["preempt"])
+        return self.directors[director].preempt if router["preempt"] is None else bool(router["preempt"])
 
-    def _check_wishes(self) -> None:
-        if self.wishes.kill not in KILLS:
-            self.error(f"rehearse_kill is {self.wishes.kill!r}. It must be {', '.join(KILLS[:-1])} or {KILLS[-1]}.")
+    def _check_options(self) -> None:
+        if self.options.kill not in KILLS:
+            self.error(f"rehearse_kill is {self.options.kill!r}. It must be {', '.join(KILLS[:-1])} or {KILLS[-1]}.")
         for name, (least, most) in _BETWEEN.items():
-            value = getattr(self.wishes, name)
+            value = getattr(self.options, name)
             if not least <= value <= most:
                 self.error(f"rehearse_{name} is {value:g}. It must be from {least:g} to {most:g}.")
-        if not self.wishes.path.startswith("/") or not f"{self.wishes.path}{self.wishes.host}".isprintable():
-            self.error(f"rehearse_path is {self.wishes.path!r}. It must begin with a slash.")
-        if self.wishes.limit:
+        if not self.options.path.startswith("/") or not f"{self.options.path}{self.options.host}".isprintable():
+            self.error(f"rehearse_path is {self.options.path!r}. It must begin with a slash.")
+        if self.options.limit:
             self.error("--limit leaves hosts out that a rehearsal needs. Run it without.")
         if len(self.names) < 2:
-            self.error(f"{', '.join(self.names)} is the only director: nobody could take the VIP over.")
-        if self.wishes.director and self.wishes.director not in self.names:
-            self.error(f"rehearse_director is {self.wishes.director}. The directors are {', '.join(self.names)}.")
+            self.error(f"{', '.join(self.names)} is the only director: no other could take the VIP over.")
+        if self.options.director and self.options.director not in self.names:
+            self.error(f"rehearse_director is {self.options.director}. The directors are {', '.join(self.names)}.")
 
     def _probe(self) -> str:
         outside = self.groups.get("outside", ())
-        probe = self.wishes.probe or (outside[0] if outside else "")
+        probe = self.options.probe or (outside[0] if outside else "")
         member = next((one.name for one in TIERS.values() if one.roles and probe in self.groups.get(one.name, ())), "")
         if not probe:
             self.error(
-                "No host measures. Put one that is no part of the cluster into the group outside,"
+                "There is no probe host. Put one that is not part of the cluster into the group outside,"
                 " or name it with rehearse_probe."
             )
         elif probe not in self.groups.get("all", ()):
             self.error(f"rehearse_probe is {probe}, which the inventory does not have.")
         elif member:
             self.error(
-                f"{probe} is to measure and is of the group {member}. It must stand outside of the cluster,"
+                f"{probe} is the probe host, and is in the group {member}. It must be outside the cluster,"
                 " as clients do."
             )
         return probe
@@ -207,38 +207,38 @@ class _Planner:
     def _service(self) -> Mapping[str, Any] | None:
         services: list[Mapping[str, Any]] = self.topology["virtual_services"]
         askable = [one for one in services if one["protocol"] == "tcp" and one["port"] and _is_address(one["address"])]
-        named = [one for one in askable if one["name"] == self.wishes.service]
+        named = [one for one in askable if one["name"] == self.options.service]
         by_check = [one for one in askable if one["check"] and one["check"]["type"] == "http"]
-        found = (named if self.wishes.service else by_check or [one for one in askable if one["port"] == 80])[:1]
+        found = (named if self.options.service else by_check or [one for one in askable if one["port"] == 80])[:1]
         if found:
             return found[0]
         names = ", ".join(dict.fromkeys(one["name"] for one in askable)) or "none"
         self.error(
-            f"rehearse_service is {self.wishes.service!r}, which cannot be asked over HTTP. These can: {names}."
-            if self.wishes.service
+            f"rehearse_service is {self.options.service!r}, which cannot be probed over HTTP. These can: {names}."
+            if self.options.service
             else f"No service looks like plain HTTP. Name one with rehearse_service: {names}."
         )
         return None
 
     def _read_directors(self) -> None:
         for name in self.names:
-            words = self.said[name].words
+            words = self.directors[name].words
             if words is None:
-                self.error(f"{name} is out of reach. All directors must be well before one is broken.")
+                self.error(f"{name} is unreachable. All directors must be healthy before one is broken.")
                 continue
             try:
                 self.readings[name] = read(words, vips(self.routers))
             except (KeyError, ValueError) as error:
-                self.error(f"{name} does not tell its state ({error}). Is it deployed?")
+                self.error(f"{name} does not report its state ({error}). Is it deployed?")
 
     def _director(self, vip: str) -> str:
         """The holder of the VIP; empty with an error where it is not to be broken."""
         holders = [name for name, reading in self.readings.items() if vip in reading.state.vips]
         if len(holders) != 1:
             self.error(f"{vip} is held by {' and '.join(holders) or 'no director'}. Exactly one must hold it.")
-        elif self.wishes.director not in ("", holders[0]):
+        elif self.options.director not in ("", holders[0]):
             self.error(
-                f"{self.wishes.director} does not hold {vip}, {holders[0]} does. Nobody would notice the loss of a"
+                f"{self.options.director} does not hold {vip}, {holders[0]} does. Nobody would notice the loss of a"
                 f" backup, so that it would prove nothing. Move the VIP first, or leave rehearse_director out."
             )
         return holders[0] if len(holders) == 1 else ""
@@ -247,7 +247,7 @@ class _Planner:
         own = self.readings[director].state
         for name, reading in self.readings.items():
             if not reading.state.active:
-                self.error(f"keepalived of {name} is not active. All directors must be well before one is broken.")
+                self.error(f"keepalived of {name} is not active. All directors must be healthy before one is broken.")
             elif not reading.state.rules:
                 self.error(f"{name} has an empty IPVS table.")
             elif reading.state.rules != own.rules:
@@ -256,8 +256,8 @@ class _Planner:
                 self.error(f"The IPVS tables of {director} and {name} differ: {shown}.")
 
     def _check_power(self, director: str) -> None:
-        own, container = self.said[director], self.readings[director].container
-        if self.wishes.kill != "host":
+        own, container = self.directors[director], self.readings[director].container
+        if self.options.kill != "host":
             return
         if bool(own.power_off) != bool(own.power_on):
             self.error("rehearse_power_off and rehearse_power_on go together: one of them is not given.")
@@ -276,7 +276,7 @@ class _Planner:
         interfaces = self.readings[director].interfaces
         by_address = next((name for name, addresses in interfaces.items() if address in addresses), "")
         device: str = member["interface"] or by_address
-        if self.wishes.kill == "interface" and device not in interfaces:
+        if self.options.kill == "interface" and device not in interfaces:
             self.error(f"{director} has no interface {device or 'with ' + address}.")
         return device
 
@@ -328,10 +328,10 @@ def _restored(plan: Mapping[str, Any]) -> str:
 
 
 def plan(
-    topology: Mapping[str, Any], groups: Mapping[str, Sequence[str]], said: Sequence[Said], wishes: Wishes
+    topology: Mapping[str, Any], groups: Mapping[str, Sequence[str]], directors: Sequence[Director], options: Options
 ) -> dict[str, Any]:
     """Return what to do, or nothing but ``errors``, one sentence or two each."""
-    return _Planner(topology, groups, said, wishes).plan()
+    return _Planner(topology, groups, directors, options).plan()
 
 
 def difference(text: str, plan: Mapping[str, Any], name: str) -> str:
@@ -339,7 +339,7 @@ def difference(text: str, plan: Mapping[str, Any], name: str) -> str:
     try:
         now = read(text, plan["vips"]).state
     except (KeyError, ValueError):
-        return f"{name} does not tell its state"
+        return f"{name} does not report its state"
     before = State(**plan["states"][name])
     fixed = set(plan["fixed_vips"])
     return "; ".join(_differences(name, before, now, fixed))
@@ -353,4 +353,4 @@ def _differences(name: str, before: State, now: State, fixed: set[str]) -> Itera
     for vip in sorted(fixed & (set(now.vips) - set(before.vips))):
         yield f"{name} holds {vip}"
     if before.rules != now.rules:
-        yield f"the IPVS table of {name} is another: {'; '.join(sorted(set(before.rules) ^ set(now.rules)))}"
+        yield f"the IPVS table of {name} has changed: {'; '.join(sorted(set(before.rules) ^ set(now.rules)))}"

@@ -204,12 +204,12 @@ def _events(plan: Mapping[str, Any], order: _Order, begun_at: float, ended_at: f
     probe, director = plan["probe"], plan["director"]
     moved = order.moved
     steps = [
-        ("begun", f"{probe} begins to measure", Mark(begun_at, probe)),
+        ("begun", f"{probe} starts the probe", Mark(begun_at, probe)),
         ("killed", _rehearsal_plan.what(plan), order.killed),
         ("moved", f"{moved.host if moved else ''} holds {plan['address']}", moved),
         ("restored", _RESTORED[plan["kill"]].format(director=director, device=plan["device"]), order.restored),
         ("returned", f"{director} holds {plan['address']} again", order.returned),
-        ("ended", f"{probe} has measured", Mark(ended_at, probe)),
+        ("ended", f"{probe} stops the probe", Mark(ended_at, probe)),
     ]
     for name, text, mark in steps:
         if mark:
@@ -239,7 +239,7 @@ def _notes(plan: Mapping[str, Any], order: _Order, whole: Reading, failed_before
         yield f"{failed_before} requests failed before anything was broken. They are not part of the outage."
     if whole.probe_late_s > 0.1:
         yield (
-            f"The measuring host stood still for up to {whole.probe_late_s:.2f} s. What failed then may be its fault,"
+            f"The probe host stalled for up to {whole.probe_late_s:.2f} s. What failed then may be its fault,"
             " and not the cluster's."
         )
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.filter.rehearsal_plan import rehearsal_plan
+from ansible_collections.lvs.ha_web.plugins.filter.rehearsal import rehearsal_plan
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._rehearsal.clocks import Offset
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._rehearsal.outage import Sample
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._rehearsal.report import Mark, Seen

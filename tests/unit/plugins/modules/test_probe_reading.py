@@ -16,7 +16,7 @@ from typing import Any
 
 import pytest
 from ansible.errors import AnsibleFilterError
-from ansible_collections.lvs.ha_web.plugins.filter.probe_reading import probe_reading
+from ansible_collections.lvs.ha_web.plugins.filter.rehearsal import probe_reading
 from lab.report import wait_for
 
 MODULE = "ansible_collections.lvs.ha_web.plugins.modules.http_probe"
@@ -95,7 +95,7 @@ def test_samples_are_written(port: int, tmp_path: Path) -> None:
         ({"host": "a\r\nX: y"}, "host 'a\\r\\nX: y' would break the request: no blanks, no control characters."),
         ({"dest": "/proc/none/samples"}, "cannot write /proc/none/samples: No such file or directory."),
         ({"stop_file": "/stop"}, "missing parameter(s) required by 'stop_file': dest"),
-        ({"address": "nobody.invalid"}, "address 'nobody.invalid' is no IP address."),
+        ({"address": "nobody.invalid"}, "address 'nobody.invalid' is not an IP address."),
     ],
 )
 def test_wrong_options_are_refused(options: dict[str, Any], message: str) -> None:
@@ -105,7 +105,7 @@ def test_wrong_options_are_refused(options: dict[str, Any], message: str) -> Non
 
 @pytest.mark.parametrize("wrong", ["nonsense\n", [{"n": 1}], '{"n": 1}\n'])
 def test_what_is_no_sample_is_refused(wrong: Any) -> None:
-    with pytest.raises(AnsibleFilterError, match="no samples"):
+    with pytest.raises(AnsibleFilterError, match="not samples"):
         probe_reading(wrong)
 
 

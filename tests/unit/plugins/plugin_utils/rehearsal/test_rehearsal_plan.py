@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.filter.rehearsal_difference import rehearsal_difference
+from ansible_collections.lvs.ha_web.plugins.filter.rehearsal import rehearsal_difference
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from unit.support.rehearsals import GROUPS, RULES, director, healthy, planned, words
 from unit.support.topology_inventories import VIP, long, service, short
@@ -58,11 +58,11 @@ def test_warning_says_all(wishes: dict[str, Any], said: list[dict[str, Any]], to
             f"lvs2 does not hold {VIP}, lvs1 does. Nobody would notice the loss of a backup, so that it would prove"
             " nothing. Move the VIP first, or leave rehearse_director out.",
         ),
-        ({"service": "mail"}, "rehearse_service is 'mail', which cannot be asked over HTTP. These can: web."),
+        ({"service": "mail"}, "rehearse_service is 'mail', which cannot be probed over HTTP. These can: web."),
         ({"probe": "nobody"}, "rehearse_probe is nobody, which the inventory does not have."),
         (
             {"probe": "web1"},
-            "web1 is to measure and is of the group web. It must stand outside of the cluster, as clients do.",
+            "web1 is the probe host, and is in the group web. It must be outside the cluster, as clients do.",
         ),
         ({"path": "x"}, "rehearse_path is 'x'. It must begin with a slash."),
         ({"rate": "many"}, "rehearse_rate is 'many'. It must be a number."),
@@ -81,12 +81,12 @@ def test_wish_that_is_refused(wishes: dict[str, Any], error: str) -> None:
         (
             [healthy()[0], director("lvs2", None)],
             "keepalived",
-            "lvs2 is out of reach. All directors must be well before one is broken.",
+            "lvs2 is unreachable. All directors must be healthy before one is broken.",
         ),
         (
             [healthy()[0], director("lvs2", words("lvs2", active="failed", rules=""))],
             "keepalived",
-            "keepalived of lvs2 is not active. All directors must be well before one is broken.",
+            "keepalived of lvs2 is not active. All directors must be healthy before one is broken.",
         ),
         ([healthy()[0], director("lvs2", words("lvs2", rules=""))], "keepalived", "lvs2 has an empty IPVS table."),
         (
@@ -108,7 +108,7 @@ def test_wish_that_is_refused(wishes: dict[str, Any], error: str) -> None:
         (
             [healthy()[0], director("lvs2", "")],
             "keepalived",
-            "lvs2 does not tell its state (not enough values to unpack (expected 4, got 1)). Is it deployed?",
+            "lvs2 does not report its state (not enough values to unpack (expected 4, got 1)). Is it deployed?",
         ),
         (
             healthy(words=words("lvs1", VIP, container="docker")),
@@ -134,13 +134,13 @@ def test_power_commands_come_before_the_crash_and_make_a_container_breakable() -
 
 def test_nobody_outside() -> None:
     [error] = planned(groups={"outside": []})["errors"]
-    assert error.startswith("No host measures.")
+    assert error.startswith("There is no probe host.")
 
 
 def test_one_director_is_refused() -> None:
     topology = build(short(directors={"lvs1": "192.0.2.11"})).as_dict()
     assert planned(healthy()[:1], topology=topology)["errors"] == [
-        "lvs1 is the only director: nobody could take the VIP over."
+        "lvs1 is the only director: no other could take the VIP over."
     ]
 
 
@@ -173,8 +173,8 @@ def test_interface_is_that_of_the_directors_address() -> None:
         (words("lvs1"), True, f"lvs1 does not hold {VIP}"),
         (words("lvs1"), False, ""),
         (words("lvs1", VIP, active="activating"), True, "keepalived of lvs1 is not active"),
-        (words("lvs1", VIP, rules=""), True, f"the IPVS table of lvs1 is another: {'; '.join(RULES.splitlines())}"),
-        ("", True, "lvs1 does not tell its state"),
+        (words("lvs1", VIP, rules=""), True, f"the IPVS table of lvs1 has changed: {'; '.join(RULES.splitlines())}"),
+        ("", True, "lvs1 does not report its state"),
     ],
 )
 def test_difference_to_the_state_before(said: str, preempt: bool, difference: str) -> None:

@@ -9,7 +9,7 @@ from datetime import datetime, timezone
 from typing import Any
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.filter.rehearsal_report import rehearsal_report
+from ansible_collections.lvs.ha_web.plugins.filter.rehearsal import rehearsal_report
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._rehearsal.clocks import Answer, offset
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._rehearsal.report import (
     Change,
@@ -129,7 +129,7 @@ def test_failures_before_and_a_probe_that_stood_still_are_noted() -> None:
     taken[0] = taken[0].__class__(**{**vars(taken[0]), "late": 0.4})
     notes = report(INTERFACE, seen(taken))["notes"]
     assert notes[0] == "50 requests failed before anything was broken. They are not part of the outage."
-    assert notes[1].startswith("The measuring host stood still for up to 0.40 s.")
+    assert notes[1].startswith("The probe host stalled for up to 0.40 s.")
 
 
 def test_only_the_address_counts() -> None:
