@@ -5,9 +5,7 @@
 
 from __future__ import annotations
 
-import json
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import asdict
+from collections.abc import Callable
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
@@ -18,8 +16,6 @@ from ..plugin_utils._application import declaration, derived
 from ..plugin_utils._fields import Problems
 from ..plugin_utils._inventory import plain
 
-Results = Sequence[Mapping[str, Any]]
-
 
 def _read(declared: Any) -> list[Application]:
     problems = Problems()
@@ -29,16 +25,10 @@ def _read(declared: Any) -> list[Application]:
     return found
 
 
-def applications(declared: Any, hosts: Any, pools: Any, shares: Results) -> str:
-    mounts = {share["name"]: share["mount"] for share in plain(shares)}
-    placed = [derived.placed(one, plain(hosts), plain(pools), mounts) for one in _read(declared)]
-    return json.dumps({one.name: asdict(one) for one in placed})
-
-
 def with_applications(value: Any, what: str, declared: Any) -> Any:
     return getattr(derived, what)(plain(value) if declared else value, _read(declared))
 
 
 class FilterModule:
     def filters(self) -> dict[str, Callable[..., Any]]:
-        return {one.__name__: one for one in (applications, with_applications)}
+        return {one.__name__: one for one in [with_applications]}

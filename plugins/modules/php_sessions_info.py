@@ -17,7 +17,7 @@ description:
   - Fails where a folder holds the sessions of another user, or PHP could replace a folder above it by a link.
 options:
   pools:
-    description: As P(lvs.ha_web.php_identities#filter) returns them.
+    description: Of each pool C(user), C(uid), C(group), C(gid) and C(session_path).
     type: list
     elements: dict
     required: true
@@ -34,7 +34,7 @@ extends_documentation_fragment:
 EXAMPLES = r"""
 - name: Check the session folders
   lvs.ha_web.php_sessions_info:
-    pools: "{{ {'pools': [{'name': 'www'}]} | lvs.ha_web.php_pools | lvs.ha_web.php_identities }}"
+    pools: "{{ lookup('lvs.ha_web.role', 'php').identities }}"
     store: files
 """
 

@@ -27,7 +27,7 @@ options:
     choices: [look, fetch, begin, copy, prepare, hold, once, switch, finish, abort, settle, close]
     required: true
   applications:
-    description: Of P(lvs.ha_web.applications#filter).
+    description: The applications as JSON, from P(lvs.ha_web.role#lookup).
     type: str
     required: true
   declared:

@@ -17,7 +17,7 @@ description:
   - Runs on the controller, where it reads and packs an application's source if that is needed.
 options:
   applications:
-    description: Of P(lvs.ha_web.applications#filter).
+    description: The applications as JSON, from P(lvs.ha_web.role#lookup).
     type: str
     required: true
   answers:

@@ -6,15 +6,20 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
-from ..module_utils._problems import Problem
-from . import _php
+from ..module_utils._problems import Problem, report
 from ._fields import Entry, Problems, quote, quote_name, whole
+from ._inventory import plain
+from ._php import pools as _php
+from ._php.role import variables as php_variables
+from ._role import Role
 
 PROVIDERS = ("auto", "native", "compat")
 
+# Before a host is asked: what matters is that every supported Debian has PHP 8.
+_ASSUMED_PHP = "8.2"
 _SETTINGS = "eaccelerator_settings"
 _PROVIDER = "eaccelerator_provider"
 _MEGABYTES = (8, 1_048_576)
@@ -87,10 +92,44 @@ class Compat:
     overridden: list[str] = field(default_factory=list)
 
 
-def provider(wanted: Any, version: str) -> tuple[str, list[Problem]]:
-    """Who can do it on this version of PHP; of a version that none can, what was wanted, and a problem.
+def configure(role: Role, version: str | None = None) -> dict[str, Any]:
+    """``version`` is that of PHP on the host; it is empty if the user's own PHP does not answer."""
+    php = php_variables(role.other("php"))
+    if version is None:
+        if "php_config" in (role["native"] or {}):
+            return {"errors": ""}
+        version = php["version"] or _ASSUMED_PHP
+    errors, configuration = _read(
+        {**role, "port": whole(role.variable("ha_web_eaccelerator_port")), "php": php}, version
+    )
+    return {"errors": errors, **configuration}
 
-    Without a version somebody names a PHP that does not answer, which is told where eAccelerator is built.
+
+def eaccelerator_errors(values: Mapping[str, Any], version: str) -> str:
+    return _read(plain(values), version)[0]
+
+
+def eaccelerator_configuration(values: Mapping[str, Any], version: str) -> dict[str, Any]:
+    return _read(plain(values), version)[1]
+
+
+def _read(values: Mapping[str, Any], version: Any) -> tuple[str, dict[str, Any]]:
+    chosen, problems = provider(values["provider"], str(version))
+    configuration: dict[str, Any] = {"provider": chosen}
+    if chosen == "native":
+        configuration["ini"], found = native(values["settings"])
+        found += build_problems(values["native"]) if values.get("native") else []
+    else:
+        made, found = compat(values)
+        configuration |= asdict(made)
+    problems += found
+    return report(problems, "the settings of eAccelerator", "nothing was changed") if problems else "", configuration
+
+
+def provider(wanted: Any, version: str) -> tuple[str, list[Problem]]:
+    """Return the provider for this version of PHP; if none fits, the wanted one and a problem.
+
+    An empty version means that the user's PHP does not answer. The build reports that.
     """
     problems = Problems()
     chosen = problems.choice(_PROVIDER, "provider", wanted, PROVIDERS)
@@ -125,7 +164,7 @@ def compat(values: Mapping[str, Any]) -> tuple[Compat, list[Problem]]:
     problems = Problems()
     made = Compat()
     settings = _entry(problems, values.get("settings"), refuse=True)
-    pools, _told_by_its_role = _php.read(values["php"])
+    pools, _reported_by_its_role = _php.read(values["php"])
     of_php = values["php"].get("settings")
     of_php = of_php if isinstance(of_php, dict) else {}
     made.prepends = list(_prepends(problems, values["php"].get("pools"), of_php))
@@ -205,7 +244,7 @@ def _prepends(problems: Problems, pools: Any, of_all: Mapping[str, Any]) -> Iter
 def _choose(
     problems: Problems, made: Compat, wanted: str, pools: Sequence[_php.Pool], of_all: Mapping[str, Any]
 ) -> None:
-    """The pool that tells of the cache and clears it: the wanted one, or the first that may read the scripts for it."""
+    """The control pool reports and clears the cache: the wanted one, or the first that may read the status scripts."""
     chosen = [pool for pool in pools if _may_read(pool, made.admin_path, of_all) and wanted in ("", pool.name)]
     if chosen:
         pool = chosen[0]

@@ -11,7 +11,7 @@ from typing import Any
 
 from ...module_utils._problems import Problem
 from .._fields import PORTS, REQUEST_TIME, Entry, Problems, entries, escaped, mappings, quote, quote_name, whole
-from .._php import SOCKET
+from .._php.pools import SOCKET
 
 VIRTUAL_HOST_KEYS = (
     *("name", "server_names", "address", "port", "document_root", "directory_index", "front_controller"),

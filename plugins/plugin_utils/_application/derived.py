@@ -15,7 +15,7 @@ from typing import Any
 from ...module_utils._application.model import MARK, Application, is_below
 from ...module_utils._users import WEB_USER
 from .._fields import Problems
-from .._php import SHARED_SESSIONS, SOCKET
+from .._php.pools import SHARED_SESSIONS, SOCKET
 from .declaration import VARIABLE, read
 
 Applications = Sequence[Application]

@@ -4,8 +4,8 @@
 - name: Read the installed releases
   lvs.ha_web.release: &look
     step: look
-    applications: "{{ __application_all }}"
-    declared: "{{ __application_declared }}"
+    applications: "{{ __application.chosen }}"
+    declared: "{{ __application.declared }}"
   register: __application_seen
 
 - name: Choose a leader

@@ -1,11 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-__application_declared: "{{ ha_web_applications | default([], true) | map(attribute='name') }}"
-__application_chosen: "{{ ha_web_applications | default([], true)
-  | selectattr('name', 'in', application_names or __application_declared) }}"
-__application_all: "{{ __application_chosen | lvs.ha_web.applications(apache_virtual_hosts | default([]),
-  php_pools | default([]), ha_web_topology.shares) }}"
+__application: "{{ lookup('lvs.ha_web.role', 'application') }}"
 
 # The cluster's web servers that are still in this run.
 __application_hosts: "{{ ha_web_topology.groups.web | select('in', ansible_play_hosts) }}"

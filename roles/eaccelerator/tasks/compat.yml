@@ -29,7 +29,7 @@
   ansible.builtin.include_tasks: compat/reload.yml
   when:
     - not ansible_check_mode and not __reload_later | default(false)
-    - __eaccelerator_otherwise is truthy
+    - __eaccelerator_mismatches is truthy
 
 - name: Verify the control page
   ansible.builtin.include_tasks: compat/verify_control_page.yml

@@ -1,39 +1,39 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Ask which PHP there is
+- name: Read the version of a custom PHP
   ansible.builtin.command:
     argv: ["{{ eaccelerator_native.php_config }}", --version]
-  register: __eaccelerator_asked
+  register: __eaccelerator_custom_php
   changed_when: false
   check_mode: false
   failed_when: false
   when: eaccelerator_native.php_config is defined
 
-- name: Stop where there is none
+- name: Check that the host has a PHP
   ansible.builtin.assert:
-    that: __eaccelerator_asked is not skipped or php_version is defined
+    that: __eaccelerator_custom_php is not skipped or php_version is defined
     fail_msg: >-
       {{ inventory_hostname }} has no known PHP: run the role php first, by roles: or import_role, or describe your
       own PHP 5 in eaccelerator_native.
     quiet: true
 
-# Also where its role has run in another play.
-- name: Load the values of PHP
+# That role may have run in another play.
+- name: Load the variables of the role php
   ansible.builtin.include_vars: "{{ role_path }}/../php/vars/main.yml"
-  when: __eaccelerator_asked is skipped
+  when: __eaccelerator_custom_php is skipped
 
-- name: Stop where directives have nothing to become
+- name: Compute the opcode cache's configuration
+  ansible.builtin.set_fact:
+    __eaccelerator: "{{ lookup('lvs.ha_web.role', 'eaccelerator', version=__eaccelerator_version) }}"
+
+- name: Check the opcode cache's settings
   ansible.builtin.assert:
-    that: __eaccelerator_errors | length == 0
-    fail_msg: "{{ __eaccelerator_errors }}"
+    that: not __eaccelerator.errors
+    fail_msg: "{{ __eaccelerator.errors }}"
     quiet: true
 
-- name: Work out who serves, and with which settings
-  ansible.builtin.set_fact:
-    __eaccelerator_made: "{{ __eaccelerator_wishes | lvs.ha_web.eaccelerator_configuration(__eaccelerator_version) }}"
-
-- name: Stop where eAccelerator has no source
+- name: Fail if eAccelerator's source is missing
   ansible.builtin.fail:
     msg: eAccelerator must be built for PHP {{ __eaccelerator_version }}. Give its source in eaccelerator_native.
-  when: __eaccelerator_made.provider == 'native' and eaccelerator_native is falsy
+  when: __eaccelerator.provider == 'native' and eaccelerator_native is falsy

@@ -1,23 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-__eaccelerator_wishes:
-  provider: "{{ eaccelerator_provider }}"
-  settings: "{{ eaccelerator_settings }}"
-  control_users: "{{ eaccelerator_control_users }}"
-  control_secret: "{{ eaccelerator_control_secret }}"
-  control_pool: "{{ eaccelerator_control_pool }}"
-  native: "{{ eaccelerator_native }}"
-  port: "{{ __eaccelerator_port }}"
-  php:
-    version: ""
-    extensions: []
-    settings: "{{ php_settings | default({}) }}"
-    pools: "{{ php_pools | default([]) }}"
-    sessions: "{{ php_sessions | default({'store': 'files'}) }}"
-__eaccelerator_own_php: "{{ __eaccelerator_asked.stdout | default('') | regex_search('^[0-9]+[.][0-9.]+') or '' }}"
-__eaccelerator_version: "{{ __php_version if __eaccelerator_asked is skipped else __eaccelerator_own_php }}"
-__eaccelerator_errors: "{{ __eaccelerator_wishes | lvs.ha_web.eaccelerator_errors(__eaccelerator_version) }}"
+__eaccelerator_own_php: "{{ __eaccelerator_custom_php.stdout | default('') | regex_search('^[0-9]+[.][0-9.]+') or '' }}"
+__eaccelerator_version: "{{ __php_version if __eaccelerator_custom_php is skipped else __eaccelerator_own_php }}"
 
 __eaccelerator_directory: /usr/local/share/ha-web/eaccelerator
 __eaccelerator_pools: /etc/ha-web-eaccelerator
@@ -25,7 +10,7 @@ __eaccelerator_builds: /var/lib/ha-web/eaccelerator
 __eaccelerator_snippets: /etc/nginx/ha-web.d
 __eaccelerator_users: "{{ __eaccelerator_snippets }}/eaccelerator.users"
 
-# Folders that go with all that is in them.
+# uninstall removes these folders with their content.
 __eaccelerator_role:
   name: eaccelerator
   owns:
@@ -37,43 +22,43 @@ __eaccelerator_role:
 # OPcache and APCu in its place.
 __eaccelerator_compat_steps:
   - apt: {name: "php{{ __php_version }}-apcu"}
-    when: "{{ __eaccelerator_made.prepends is truthy }}"
+    when: "{{ __eaccelerator.prepends is truthy }}"
     read_by: &php "{{ __php_service_name }}"
   - &directories
     file: {path: "{item}", state: directory}
     each: ["{{ __eaccelerator_directory | dirname }}", "{{ __eaccelerator_directory }}"]
-  # Scripts elsewhere may not look at the cache. The folder may be the user's.
-  - file: {path: "{{ __eaccelerator_made.admin_path }}", state: directory, owner: null, group: null, mode: null}
-    when: "{{ __eaccelerator_made.admin_path != __eaccelerator_directory }}"
-  # Where PHP-FPM does not look at the times of scripts, it would go on with the old ones.
+  # Scripts elsewhere may not inspect the cache. The folder may be the user's.
+  - file: {path: "{{ __eaccelerator.admin_path }}", state: directory, owner: null, group: null, mode: null}
+    when: "{{ __eaccelerator.admin_path != __eaccelerator_directory }}"
+  # Reloads PHP-FPM: without check_mtime it would keep the old scripts.
   - copy: {src: compat/, dest: "{item}"}
-    each: "{{ [__eaccelerator_directory, __eaccelerator_made.admin_path] | unique }}"
+    each: "{{ [__eaccelerator_directory, __eaccelerator.admin_path] | unique }}"
     read_by: *php
-  # Read at each call. It names the other web servers: a reload for each that enters would have all visitors wait.
+  # Read at each call, without a reload: it lists the other web servers, and changes whenever one is added.
   - template:
       src: configuration.php.j2
-      dest: "{{ __eaccelerator_made.admin_path }}/configuration.php"
-      group: "{{ __eaccelerator_made.group }}"
+      dest: "{{ __eaccelerator.admin_path }}/configuration.php"
+      group: "{{ __eaccelerator.group }}"
       mode: "0640"
     secret: true
   - file:
-      path: "{{ __eaccelerator_made.cache_dir }}"
+      path: "{{ __eaccelerator.cache_dir }}"
       state: directory
-      owner: "{{ __eaccelerator_made.user }}"
-      group: "{{ __eaccelerator_made.group }}"
+      owner: "{{ __eaccelerator.user }}"
+      group: "{{ __eaccelerator.group }}"
       mode: "0700"
-    when: "{{ __eaccelerator_made.cache_dir is truthy }}"
+    when: "{{ __eaccelerator.cache_dir is truthy }}"
   - file: {path: "{{ __eaccelerator_pools }}", state: directory}
     purge: "*.conf"
   - template: {src: blacklist.j2, dest: "{{ __eaccelerator_pools }}/blacklist"}
-    present: "{{ __eaccelerator_made.excluded is truthy }}"
+    present: "{{ __eaccelerator.excluded is truthy }}"
     read_by: *php
   - template: {src: prepend.php.j2, dest: "{{ __eaccelerator_pools }}/{item[pool]}.php"}
-    each: "{{ __eaccelerator_made.prepends }}"
+    each: "{{ __eaccelerator.prepends }}"
     read_by: *php
   # php-fpm.conf reads it in the section of its pool.
   - template: {src: pool.conf.j2, dest: "{{ __eaccelerator_pools }}/{item[pool]}.conf"}
-    each: "{{ __eaccelerator_made.prepends }}"
+    each: "{{ __eaccelerator.prepends }}"
     read_by: *php
   - template:
       src: compat.ini.j2
@@ -84,22 +69,22 @@ __eaccelerator_compat_steps:
 __eaccelerator_reloaded_steps:
   - file: {path: "{{ __eaccelerator_pools }}", state: directory}
     purge: "*.php"
-    keep: "{{ __eaccelerator_made.prepends | map(attribute='pool') | map('regex_replace', '$', '.php') }}"
+    keep: "{{ __eaccelerator.prepends | map(attribute='pool') | map('regex_replace', '$', '.php') }}"
 # Empty where PHP-FPM does not run, as in check mode on a bare node.
 __eaccelerator_answer: "{{ __eaccelerator_proof.answer | default({}) }}"
 __eaccelerator_in_force: "{{ __eaccelerator_answer.settings | default({}) }}"
-__eaccelerator_otherwise: "{{ __eaccelerator_made.ini.items() | difference(__eaccelerator_in_force.items())
-  | rejectattr(0, 'in', __eaccelerator_made.overridden) }}"
+__eaccelerator_mismatches: "{{ __eaccelerator.ini.items() | difference(__eaccelerator_in_force.items())
+  | rejectattr(0, 'in', __eaccelerator.overridden) }}"
 __eaccelerator_problem:
   subject: "{{ __php_service_name }}"
-  words: does not run with {{ __eaccelerator_otherwise | map('join', ' = ') | join(', ') }}
+  words: does not run with {{ __eaccelerator_mismatches | map('join', ' = ') | join(', ') }}
   remedy: Look for another file in {{ __php_directory }}/conf.d that sets it.
   aspect: services
-__eaccelerator_told:
+__eaccelerator_script_settings:
   node: "{{ inventory_hostname }}"
   provider: compat
-  directives: "{{ __eaccelerator_made.directives }}"
-  settings: "{{ __eaccelerator_made.ini | list }}"
+  directives: "{{ __eaccelerator.directives }}"
+  settings: "{{ __eaccelerator.ini | list }}"
   peers: "{{ __eaccelerator_peers if __eaccelerator_port else {} }}"
   secret: "{{ eaccelerator_control_secret }}"
 
@@ -151,14 +136,14 @@ __eaccelerator_proved_steps:
   - file: {path: "{item}", state: absent}
     each: "{{ __eaccelerator_build.unused }}"
 
-# Both ways: ansible_local.ha_web_eaccelerator. Of several PHPs it tells of one.
+# ansible_local.ha_web_eaccelerator, for both providers. If a host has several PHPs, it describes the first.
 __eaccelerator_fact:
-  provider: "{{ __eaccelerator_made.provider }}"
+  provider: "{{ __eaccelerator.provider }}"
   effective: "{{ eaccelerator_effective }}"
-  socket: "{{ __eaccelerator_made.socket | default(eaccelerator_native.socket) }}"
-  admin_path: "{{ __eaccelerator_made.admin_path | default('') }}"
+  socket: "{{ __eaccelerator.socket | default(eaccelerator_native.socket) }}"
+  admin_path: "{{ __eaccelerator.admin_path | default('') }}"
 __eaccelerator_fact_steps:
   - file: {path: /etc/ansible, state: directory, owner: null, group: null, mode: null}
   - file: {path: /etc/ansible/facts.d, state: directory}
   - copy: {content: "{{ __eaccelerator_fact | to_nice_json }}\n", dest: /etc/ansible/facts.d/ha_web_eaccelerator.fact}
-    when: "{{ __eaccelerator_made.provider == 'compat' or __eaccelerator_build.first }}"
+    when: "{{ __eaccelerator.provider == 'compat' or __eaccelerator_build.first }}"

@@ -6,5 +6,3 @@ php_extensions: []
 php_settings: {}
 php_pools:
   - name: www
-php_sessions:
-  store: "{{ __php_usual_store if ha_web_applications is defined else 'files' }}"

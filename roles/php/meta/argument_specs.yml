@@ -38,11 +38,9 @@ argument_specs:
       php_sessions:
         description:
           - Where sessions are stored. C(store) is V(files), on the local disk, V(shared), V(memcached) or V(redis).
-          - By default it is V(files), and V(shared) where an application has sessions and the cluster has storage.
+          - Without it the store is V(files), or V(shared) if an application has sessions and the cluster has storage.
           - The role's README shows the keys of each store and what it costs.
         type: dict
-        default:
-          store: "{{ __php_usual_store if ha_web_applications is defined else 'files' }}"
   uninstall:
     short_description: Uninstall PHP-FPM
     version_added: 0.3.0

@@ -3,7 +3,10 @@
 ---
 - name: Check the folders of PHP's sessions
   lvs.ha_web.php_sessions_info:
-    pools: "{{ __php_identities }}"
-    store: "{{ __php_store }}"
+    pools: "{{ __php_declared.identities }}"
+    store: "{{ __php_declared.store }}"
   register: __php_sessions_checked
-  when: __php_store in ['files', 'shared']
+  when: __php_declared.store in ['files', 'shared']
+  vars:
+    # Without the version, which needs facts.
+    __php_declared: "{{ lookup('lvs.ha_web.role', 'php') }}"

@@ -1,20 +1,28 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Ask apt which packages there are
+- name: Compute PHP's configuration
+  ansible.builtin.set_fact:
+    __php: "{{ lookup('lvs.ha_web.role', 'php', version=__php_version) }}"
+  no_log: true
+
+- name: List the available PHP packages
   ansible.builtin.command:
     argv: [apt-cache, --generate, pkgnames, php]
-  register: __php_known
+  register: __php_available
   changed_when: false
   check_mode: false
-  when: __php_packages is not subset(packages_installed)
+  when: __php.packages is not subset(packages_installed)
 
-- name: Stop where pools, sessions or packages are wrong
+- name: Check PHP's pools, sessions and packages
   ansible.builtin.assert:
-    that: __php_errors | length == 0
+    that: not __php_errors
     fail_msg: "{{ __php_errors }}"
     quiet: true
+  vars:
+    __php_errors: "{{ __php.errors if __php_available is skipped
+      else lookup('lvs.ha_web.role', 'php', version=__php_version, available=__php_available.stdout_lines).errors }}"
 
-- name: Check the session folders, unless site has
+- name: Check the session folders, unless already done
   ansible.builtin.include_tasks: check_sessions.yml
   when: __php_sessions_checked is not defined

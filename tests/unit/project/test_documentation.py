@@ -11,15 +11,18 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.lvs.ha_web.plugins.filter.apache_errors import apache_errors
-from ansible_collections.lvs.ha_web.plugins.filter.application import with_applications
-from ansible_collections.lvs.ha_web.plugins.filter.eaccelerator_errors import eaccelerator_errors
 from ansible_collections.lvs.ha_web.plugins.filter.firewall_errors import firewall_errors
 from ansible_collections.lvs.ha_web.plugins.filter.monitor_errors import monitor_errors
 from ansible_collections.lvs.ha_web.plugins.filter.nginx_errors import nginx_errors
-from ansible_collections.lvs.ha_web.plugins.filter.php_errors import php_errors
-from ansible_collections.lvs.ha_web.plugins.plugin_utils import _eaccelerator, _firewall, _monitor, _php
+from ansible_collections.lvs.ha_web.plugins.plugin_utils import _eaccelerator, _firewall, _monitor
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._apache import hosts as _apache
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._application import declaration as applications
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._application import derived
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._eaccelerator import eaccelerator_errors
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._fields import Problems
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._nginx import pools, sites
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._php import pools as _php
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._php.role import php_errors
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.declared import (
     checks,
     lvs_timeouts,
@@ -154,11 +157,11 @@ def test_what_applications_need_is_right(block: dict[str, Any]) -> None:
     cluster = {name: value for name, value in block.items() if name.startswith("ha_web_")}
     assert not report_of(short(storage={"store1": "192.0.2.31"}, **cluster))
     own = block.get("ha_web_applications")
-    virtual = with_applications(block.get("apache_virtual_hosts", []), "virtual_hosts", own)
+    virtual = derived.virtual_hosts(block.get("apache_virtual_hosts", []), applications.read(Problems(), own))
     served = [{**one, "tls": TLS} if "tls" in one else one for one in block.get("nginx_sites", [])]
     hosts = {"virtual_hosts": virtual, "allow_override": "None", "document_root": "/srv"}
     assert not apache_errors({**hosts, "modules": [], "trusted_proxies": [], "status_port": 0, "mpm": {}})
-    assert not nginx_errors({"sites": with_applications(served, "sites", own)}, HOSTS)
+    assert not nginx_errors({"sites": derived.sites(served, applications.read(Problems(), own))}, HOSTS)
     assert not php_errors(
         {"pools": [{"name": "www"}], "extensions": block.get("php_extensions", []), "settings": {}, "sessions": {}}
     )
@@ -166,7 +169,7 @@ def test_what_applications_need_is_right(block: dict[str, Any]) -> None:
 
 @pytest.mark.parametrize(
     "sessions",
-    [one for one in shown("php", "php_sessions") if "{{" not in one["store"]],
+    shown("php", "php_sessions"),
     ids=lambda sessions: sessions["store"],
 )
 def test_what_is_shown_of_php_is_right(sessions: dict[str, Any]) -> None:

@@ -12,9 +12,8 @@ from ansible.plugins.filter.core import FilterModule as Core
 from ansible.plugins.test.core import TestModule
 from ansible_collections.lvs.ha_web.plugins.filter.apache_configuration import apache_configuration
 from ansible_collections.lvs.ha_web.plugins.filter.apache_errors import apache_errors
-from ansible_collections.lvs.ha_web.plugins.filter.php_errors import php_errors
-from ansible_collections.lvs.ha_web.plugins.filter.php_pools import php_pools
-from ansible_collections.lvs.ha_web.plugins.filter.php_settings import php_settings as as_in_php_ini
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._php.role import php_errors, php_pools
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._php.role import php_settings as as_in_php_ini
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
 ROLES = Path(__file__).resolve().parents[3] / "roles"
@@ -58,7 +57,11 @@ def php_fpm(**values: Any) -> str:
     wishes = {"sessions": {"store": "files"}, "settings": {}, "extensions": [], **values}
     assert not php_errors(wishes)
     return _render(
-        "php", "php-fpm.conf.j2", __php_service_name="php-fpm", __php_web_user="www-data", __php_pools=php_pools(wishes)
+        "php",
+        "php-fpm.conf.j2",
+        __php_service_name="php-fpm",
+        __php_web_user="www-data",
+        __php={"pools": php_pools(wishes)},
     )
 
 
@@ -67,4 +70,4 @@ def php_settings(settings: dict[str, Any]) -> str:
     assert not php_errors({"pools": [{"name": "www"}], "sessions": {}, "extensions": [], "settings": settings})
     own = _yaml("php", "vars/main.yml")["__php_settings"]
     own = {name: value for name, value in own.items() if "{{" not in str(value)}
-    return _render("php", "settings.ini.j2", __php_settings=own, __php_common={}, php_settings=settings)
+    return _render("php", "settings.ini.j2", __php_settings=own, __php={"settings": settings})

@@ -12,7 +12,7 @@
     steps: "{{ __eaccelerator_compat_steps + __eaccelerator_page_steps + __eaccelerator_reloaded_steps + fact }}"
     audit:
       # A PHP-FPM that does not run is a finding of the role php.
-      problems: "{{ [__eaccelerator_problem] if __eaccelerator_answer and __eaccelerator_otherwise else [] }}"
+      problems: "{{ [__eaccelerator_problem] if __eaccelerator_answer and __eaccelerator_mismatches else [] }}"
   vars:
     fact: "{{ __eaccelerator_fact_steps if __eaccelerator_answer else [] }}"
   register: __eaccelerator_audit

@@ -4,12 +4,12 @@
 # The caller handles a missing or wrong answer.
 - name: Query the opcode cache's status
   lvs.ha_web.opcache_info:
-    socket: "{{ __eaccelerator_made.socket }}"
-    script: "{{ __eaccelerator_made.admin_path }}/opcache.php"
+    socket: "{{ __eaccelerator.socket }}"
+    script: "{{ __eaccelerator.admin_path }}/opcache.php"
   register: __eaccelerator_proof
   failed_when: false
   # After a reload, an old worker may still answer.
-  until: __eaccelerator_reloaded is not defined or __eaccelerator_otherwise is falsy
+  until: __eaccelerator_reloaded is not defined or __eaccelerator_mismatches is falsy
   retries: 10
   delay: 1
   ignore_errors: true

@@ -18,4 +18,4 @@
     msg: >-
       PHP-FPM of {{ inventory_hostname }} {{ __eaccelerator_problem.words }}.
       {{ __eaccelerator_problem.remedy if __eaccelerator_answer else __eaccelerator_proof.msg }}
-  when: __eaccelerator_otherwise is truthy
+  when: __eaccelerator_mismatches is truthy

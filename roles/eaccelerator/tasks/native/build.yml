@@ -9,7 +9,7 @@
     ini: "{{ eaccelerator_native.ini }}"
     flags: "{{ eaccelerator_native.flags | default([], true) }}"
     autoconf: "{{ __eaccelerator_autoconf }}"
-    settings: "{{ __eaccelerator_made.ini }}"
+    settings: "{{ __eaccelerator.ini }}"
     any_version: "{{ eaccelerator_provider == 'native' }}"
     dest: "{{ __eaccelerator_builds }}"
   register: __eaccelerator_build

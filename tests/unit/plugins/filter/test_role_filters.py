@@ -7,7 +7,7 @@ from __future__ import annotations
 from base64 import b64encode
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.filter import exporter, ipvsadm, keepalived, monitor, php, realserver
+from ansible_collections.lvs.ha_web.plugins.filter import exporter, ipvsadm, keepalived, monitor, realserver
 from ansible_collections.lvs.ha_web.plugins.filter.namesakes import namesakes
 from ansible_collections.lvs.ha_web.plugins.modules import nfs_info
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
@@ -131,14 +131,6 @@ def test_peers_see_no_key_and_trust_no_authority():
     assert "PRIVATE KEY" in key["content"] and shown == {"file": "certificate.pem", "content": own}
     hosts = [slurped(own + certificate("authority.example.org")), {"item": "off"}]
     assert monitor.monitor_trusted(hosts) == [{"file": "lvs1.pem", "content": own}]
-
-
-def test_what_follows_for_php():
-    packages = php.php_packages(["cli", "php-pear"], "8.2", "redis", True)
-    assert packages == ["php8.2-cli", "php8.2-fpm", "php8.2-opcache", "php-pear", "php8.2-redis", "msmtp"]
-    settings = php.php_cluster_settings({"upload_size": "9m", "request_time": None, "mail_relay": "[2001:db8::1]"})
-    assert " --host=2001:db8::1 --port=25 " in settings.pop("sendmail_path")
-    assert settings == {"upload_max_filesize": "9m", "post_max_size": "9m"}
 
 
 @pytest.mark.parametrize(

@@ -7,8 +7,10 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.filter.eaccelerator_configuration import eaccelerator_configuration
-from ansible_collections.lvs.ha_web.plugins.filter.eaccelerator_errors import eaccelerator_errors
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._eaccelerator import (
+    eaccelerator_configuration,
+    eaccelerator_errors,
+)
 from hypothesis import given
 from hypothesis import strategies as st
 

@@ -7,9 +7,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.filter.php_errors import php_errors
-from ansible_collections.lvs.ha_web.plugins.filter.php_pools import php_pools
-from ansible_collections.lvs.ha_web.plugins.filter.php_settings import php_settings
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._php.role import php_errors, php_pools, php_settings
 
 EXAMPLE = "{name: www, max_children: 16}"
 WWW: dict[str, Any] = {"name": "www"}

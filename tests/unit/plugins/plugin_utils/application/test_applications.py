@@ -8,18 +8,20 @@ import json
 from typing import Any
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.filter.application import (
-    applications,
-    with_applications,
-)
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._application import declaration, derived
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._application.role import configure
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._fields import Problems
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from lab.settings import REPO
+from unit.support.role_variables import role
 from unit.support.topology_inventories import report_of, short
 
 SHOP = {"name": "shop", "source": "shop.zip"}
 BLOG = {"name": "blog", "kind": "WordPress", "source": "blog/", "server_names": "blog.example.org"}
+
+
+def with_applications(value: Any, what: str, declared: Any) -> Any:
+    return getattr(derived, what)(value, declaration.read(Problems(), declared))
 
 
 @pytest.mark.parametrize(
@@ -73,7 +75,11 @@ def test_variables_of_roles_go_on() -> None:
     assert (host["php_pool"], host["document_root"]) == ("own", "/srv/applications/blog/current")
     assert host["raw"][-1] == "LogLevel info" != host["raw"][0]
     shares = [{"name": "blog-wp-content-uploads", "mount": "/srv/up"}]
-    one = json.loads(applications([BLOG], hosts, [{"name": "own", "user": "ed", "env": {"A": 1}}], shares))["blog"]
+    variables = {"ha_web_applications": [BLOG, SHOP], "ha_web_topology": {"shares": shares}}
+    variables |= {"apache_virtual_hosts": hosts, "php_pools": [{"name": "own", "user": "ed", "env": {"A": 1}}]}
+    result = configure(role("application", application_names=["blog"], **variables))
+    (one,) = json.loads(result["chosen"]).values()
+    assert result["declared"] == ["blog", "shop"]
     assert (one["group"], one["socket"], one["env"]) == ("ed", "/run/php/ha-web-own.sock", {"A": "1"})
     assert one["mounts"] == {"wp-content/uploads": "/srv/up"}
 

@@ -12,9 +12,9 @@ from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import quote as encode
 
-from ..module_utils._problems import Problem
-from ..module_utils._users import WEB_USER
-from ._fields import CORRECT, PORTS, REQUEST_TIME, Entry, Problems, entries, escaped, quote, quote_name, whole
+from ...module_utils._problems import Problem
+from ...module_utils._users import WEB_USER
+from .._fields import CORRECT, PORTS, REQUEST_TIME, Entry, Problems, entries, escaped, quote, quote_name, whole
 
 PING_PATH = "/health"
 SOCKET = "/run/php/ha-web-{name}.sock"
@@ -43,6 +43,11 @@ PM_KEYS = {
     "dynamic": ("start_servers", "min_spare_servers", "max_spare_servers"),
     "static": (),
     "ondemand": ("process_idle_timeout",),
+}
+# Variables of earlier versions, and what replaces them.
+OBSOLETE = {
+    "php_socket": "Write it as the key socket of a pool: php_pools: [{name: www, socket: ...}].",
+    "php_pool_settings": "Write them as keys of a pool, without pm.: php_pools: [{name: www, max_children: 16}].",
 }
 # What the role writes itself, and the key for it.
 _OWNED = {
@@ -137,16 +142,6 @@ def read(values: Mapping[str, Any]) -> tuple[list[Pool], list[Problem]]:
     if not isinstance(extensions, list) or not all(isinstance(one, str) for one in extensions):
         problems.add("php_extensions", "not a list of names.", "Write [mysql, redis].")
     return pools, problems.found
-
-
-def removed(names: Collection[str]) -> Iterator[Problem]:
-    """Variables of earlier versions that somebody still sets."""
-    for name, remedy in (
-        ("php_socket", "Write it as the key socket of a pool: php_pools: [{name: www, socket: ...}]."),
-        ("php_pool_settings", "Write them as keys of a pool, without pm.: php_pools: [{name: www, max_children: 16}]."),
-    ):
-        if name in names:
-            yield Problem(name, "is no longer read.", remedy)
 
 
 def unknown_packages(wanted: Sequence[str], known: Collection[str], version: str) -> Iterator[Problem]:

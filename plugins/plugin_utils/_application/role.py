@@ -1,0 +1,24 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""The role's one call. The topology has checked the applications."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import asdict
+from typing import Any
+
+from .._role import Role
+from .derived import placed
+
+
+def configure(role: Role) -> dict[str, Any]:
+    """``chosen`` is JSON, so that modules can hide it as one secret."""
+    hosts, pools, names = role.variable("apache_virtual_hosts"), role.variable("php_pools"), role.get("names")
+    mounts = {share["name"]: share["mount"] for share in role.topology["shares"]}
+    chosen = [placed(one, hosts, pools, mounts) for one in role.applications if not names or one.name in names]
+    return {
+        "errors": "",
+        "declared": [one.name for one in role.applications],
+        "chosen": json.dumps({one.name: asdict(one) for one in chosen}),
+    }

@@ -1,0 +1,119 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""The role's one call, and its public filters."""
+
+from __future__ import annotations
+
+import stat
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import asdict
+from typing import Any
+from urllib.parse import urlsplit
+
+from ...module_utils._problems import Problem, report
+from .._application import derived
+from .._fields import Problems
+from .._inventory import plain
+from .._role import Role
+from .pools import OBSOLETE, ini, read, unknown_packages
+
+# What tasks may show of a pool: its directives can hold secrets.
+_IDENTITY = ("user", "uid", "group", "gid", "session_path")
+
+
+def configure(role: Role, version: str = "", available: Sequence[str] = ()) -> dict[str, Any]:
+    """``version`` is that of PHP on the host, ``available`` the names of apt's PHP packages."""
+    values = variables(role)
+    pools, problems = read(values)
+    sessions = values["sessions"] if isinstance(values["sessions"], dict) else {}
+    store = sessions.get("store", "files")
+    packages = _packages(values["extensions"], version, store)
+    problems += unknown_packages(packages, available, version)
+    return {
+        "errors": _errors(filter(role.defines, OBSOLETE), problems),
+        # msmtp is in every Debian.
+        "packages": [*packages, "msmtp"] if role.defines("ha_web_mail_relay") else packages,
+        "settings": values["settings"],
+        "store": store,
+        "pools": [asdict(pool) for pool in pools],
+        "identities": [{key: getattr(pool, key) for key in _IDENTITY} for pool in pools],
+        "has_secrets": "password" in sessions or any(key[:4] == "env[" for pool in pools for key in pool.directives),
+    }
+
+
+def check_cluster(role: Role, problems: Problems) -> None:
+    php = configure(role)
+    if php["store"] != "shared":
+        return
+    mounts = {one["name"]: one["path"] for one in role.node["mounts"]}
+    exports = [one for node in role.topology["nodes"].values() for one in node["exports"] if one["name"] in mounts]
+    for pool in php["identities"]:
+        for share in exports:
+            if pool["session_path"].startswith(f"{mounts[share['name']]}/") and not _may_enter(pool, share):
+                problems.add(
+                    "php_sessions",
+                    f"{pool['user']} may not enter the share {share['name']}, which has its sessions.",
+                    f'Declare it in ha_web_shares: {{name: {share["name"]}, mode: "0751"}}.',
+                )
+
+
+def variables(role: Role) -> dict[str, Any]:
+    """Return the role's variables, with what the cluster's variables and the applications add to them."""
+    values = {**role, **{key: role.variable(f"ha_web_{key}") for key in ("upload_size", "request_time", "mail_relay")}}
+    if isinstance(values["settings"], dict):
+        values["settings"] = {**_cluster_settings(values), **values["settings"]}
+    store = derived.session_store([one["path"] for one in role.node.get("mounts", [])], role.applications)
+    extensions = derived.extensions(values["extensions"], role.applications)
+    return {"sessions": {"store": store}, **values, "extensions": extensions}
+
+
+def php_errors(
+    values: Mapping[str, Any],
+    removed: Sequence[str] = (),
+    wanted: Sequence[str] = (),
+    known: Sequence[str] = (),
+    version: str = "",
+) -> str:
+    return _errors(removed, [*read(plain(values))[1], *unknown_packages(plain(wanted), plain(known), version)])
+
+
+def php_pools(values: Mapping[str, Any]) -> list[dict[str, Any]]:
+    return [asdict(pool) for pool in read(plain(values))[0]]
+
+
+def php_settings(settings: Mapping[str, Any]) -> dict[str, str]:
+    return {name: ini(value) for name, value in plain(settings).items()}
+
+
+def _errors(defined: Iterable[str], problems: Sequence[Problem]) -> str:
+    found = [*(Problem(name, "is no longer read.", OBSOLETE[name]) for name in defined if name in OBSOLETE), *problems]
+    return report(found, "the settings of PHP", "nothing was changed") if found else ""
+
+
+def _packages(extensions: Any, version: str, store: str) -> list[str]:
+    names = ["cli", "fpm", "opcache", *map(str, extensions if isinstance(extensions, list) else [])]
+    names += [store] if store in ("redis", "memcached") else []
+    return list(dict.fromkeys(one if one.startswith("php") else f"php{version}-{one}" for one in names))
+
+
+def _cluster_settings(values: Mapping[str, Any]) -> dict[str, Any]:
+    size = values["upload_size"]
+    settings = {"upload_max_filesize": size, "post_max_size": size, "max_execution_time": values["request_time"]}
+    if values["mail_relay"] is not None:
+        # read() reports an invalid address.
+        with suppress(ValueError):
+            relay = urlsplit(f"//{values['mail_relay']}")
+            # Like a local mail server: the sender is the pool's user, unless the application names one.
+            settings["sendmail_path"] = (
+                f"/usr/bin/msmtp --host={relay.hostname} --port={relay.port or 25} --from=%U@%H"
+                " --add-missing-from-header=on --read-recipients"
+            )
+    return {name: value for name, value in settings.items() if value is not None}
+
+
+def _may_enter(pool: Mapping[str, Any], share: Mapping[str, Any]) -> bool:
+    """If the storage host squashes all users, only that host can tell."""
+    own, group = share["owner"] in (pool["user"], str(pool["uid"])), share["group"] in (pool["group"], str(pool["gid"]))
+    needed = stat.S_IXUSR if own else stat.S_IXGRP if group else stat.S_IXOTH
+    return "all_squash" in share["options"] or bool(int(share["mode"], 8) & needed)

@@ -1,0 +1,67 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""The one call of the roles php and eaccelerator."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from ansible_collections.lvs.ha_web.plugins.plugin_utils import _eaccelerator
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._php.role import configure
+from unit.support.role_variables import role
+
+SHOP = {"name": "shop", "source": "shop.zip"}
+
+
+def test_packages_follow_extensions_sessions_applications_and_mail() -> None:
+    variables = {
+        "php_extensions": ["cli", "php-pear"],
+        "php_sessions": {"store": "redis", "server": "r1"},
+        "ha_web_applications": [{**SHOP, "kind": "wordpress"}],
+        "ha_web_mail_relay": "mail",
+    }
+    packages = configure(role("php", **variables), "8.2")["packages"]
+    assert packages == [
+        "php8.2-cli",
+        "php8.2-fpm",
+        "php8.2-opcache",
+        "php-pear",
+        "php8.2-mysql",
+        "php8.2-redis",
+        "msmtp",
+    ]
+
+
+def test_the_roles_settings_override_those_of_the_cluster() -> None:
+    variables = {"ha_web_upload_size": "9m", "ha_web_mail_relay": "[2001:db8::1]"}
+    settings = configure(role("php", php_settings={"post_max_size": "10m"}, **variables))["settings"]
+    assert " --host=2001:db8::1 --port=25 " in settings.pop("sendmail_path")
+    assert settings == {"upload_max_filesize": "9m", "post_max_size": "10m"}
+
+
+@pytest.mark.parametrize(
+    ("more", "store"), [({}, "shared"), ({"php_sessions": {}}, "files"), ({"ha_web_applications": []}, "files")]
+)
+def test_applications_share_their_sessions_unless_the_user_decides(more: dict[str, Any], store: str) -> None:
+    topology = {"nodes": {"web1": {"mounts": [{"path": "/srv/ha-web/shared"}]}}}
+    variables = {"ha_web_applications": [SHOP], "ha_web_topology": topology, **more}
+    assert configure(role("php", **variables))["store"] == store
+
+
+def test_secrets_are_noticed_and_kept_out_of_identities() -> None:
+    php = configure(role("php", php_pools=[{"name": "www", "env": {"KEY": "hidden"}}]))
+    assert php["has_secrets"] and "hidden" not in str(php["identities"])
+    assert not configure(role("php"))["has_secrets"]
+
+
+def test_obsolete_variables_and_missing_packages_are_errors() -> None:
+    assert configure(role("php", php_socket="/s"), "8.3", ["php8.2-fpm"])["errors"].startswith("2 errors")
+
+
+def test_a_custom_php_is_judged_only_when_its_version_is_known() -> None:
+    compresses = {"eaccelerator_settings": {"compress": 1}}
+    assert "has no equivalent" in _eaccelerator.configure(role("eaccelerator", **compresses))["errors"]
+    custom = role("eaccelerator", eaccelerator_native={"php_config": "/opt/php-config"}, **compresses)
+    assert not _eaccelerator.configure(custom)["errors"]
+    assert "archive is missing" in _eaccelerator.configure(custom, "5.3.27")["errors"]
