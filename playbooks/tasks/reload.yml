@@ -50,7 +50,8 @@
     name: lvs.ha_web.{{ item }}
     public: true
     apply: {tags: [always]}
-  loop: "{{ ['php', 'eaccelerator'] if __web_to_reload | select('search', 'php') else [] }}"
+  loop: "{{ ['php', 'eaccelerator'] if __web_to_reload | select('search', 'php')
+    or __eaccelerator_page_done.unread | default([]) else [] }}"
 
 - name: Warm up the opcode cache
   ansible.builtin.include_tasks: first_pages.yml

@@ -24,6 +24,8 @@
 
 - name: Query the opcode cache
   ansible.builtin.import_tasks: compat/query.yml
+  vars:
+    __eaccelerator_reloaded: "{{ __php_service_name in __eaccelerator_done.changed_names and not ansible_check_mode }}"
 
 - name: Reload PHP-FPM if its settings differ
   ansible.builtin.include_tasks: compat/reload.yml
@@ -31,9 +33,10 @@
     - not ansible_check_mode and not __reload_later | default(false)
     - __eaccelerator_mismatches is truthy
 
+# If the reload of nginx is deferred, the playbook runs this role again after it.
 - name: Verify the control page
   ansible.builtin.include_tasks: compat/verify_control_page.yml
-  when: __eaccelerator_port > 0 and not ansible_check_mode
+  when: __eaccelerator_port > 0 and not ansible_check_mode and __eaccelerator_page_done.unread is falsy
 
 - name: Remove unused prepend scripts, and write the local fact
   lvs.ha_web.ensure:

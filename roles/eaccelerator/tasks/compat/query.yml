@@ -9,7 +9,7 @@
   register: __eaccelerator_proof
   failed_when: false
   # After a reload, an old worker may still answer.
-  until: __eaccelerator_reloaded is not defined or __eaccelerator_mismatches is falsy
+  until: not __eaccelerator_reloaded | default(false) or __eaccelerator_mismatches is falsy
   retries: 10
   delay: 1
   ignore_errors: true
