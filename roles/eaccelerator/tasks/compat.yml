@@ -28,7 +28,7 @@
     __eaccelerator_reloaded: "{{ __php_service_name in __eaccelerator_done.changed_names and not ansible_check_mode }}"
 
 - name: Reload PHP-FPM if its settings differ
-  ansible.builtin.include_tasks: compat/reload.yml
+  ansible.builtin.include_tasks: compat/reload_php.yml
   when:
     - not ansible_check_mode and not __reload_later | default(false)
     - __eaccelerator_mismatches is truthy

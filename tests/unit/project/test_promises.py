@@ -33,7 +33,7 @@ def pages(files: dict[str, bytes]) -> Plugins:
             texts = re.findall(r'(?ms)^ *(?!EXAMPLES)([A-Z_]+) = (r?""".*?""")', content.decode())
             wanted = [one for one in texts if one[0] in ("DOCUMENTATION", "RETURN") or "fragments" in name]
             parts = {part: yaml.load(ast.literal_eval(text), loader) for part, text in wanted}
-        found[f"{path.parent.name}/{path.stem}"] = parts
+        found.setdefault(f"{path.parent.name}/{path.stem}", {}).update(parts)
     return found
 
 
