@@ -14,7 +14,7 @@
         name: lvs.ha_web.realserver
         tasks_from: release
       vars:
-        __realserver_self: {local_vips: [], nat_replies: [], tunnel_ends: []}
+        __realserver: {units: []}
 
     - name: Look for what is left
       ansible.builtin.shell:

@@ -148,7 +148,7 @@
             - 'ipvsadm_services[0] 10.90.0.100:80/tcp: keepalived manages it (ha_web_virtual_services, web).'
             - 'ipvsadm_services[1] 10.90.0.100:8080/tcp: keepalived manages it (/etc/keepalived/keepalived.conf:5).'
             - 'ipvsadm_services[2] fwmark 7 (ipv4): keepalived manages it (/etc/keepalived/keepalived.conf:7).'
-            - 'ipvsadm_scope: holds "virtual_server group theirs: 10.90.0.100 443"'
+            - 'ipvsadm_scope: includes "virtual_server group theirs: 10.90.0.100 443"'
             - keepalived empties the whole table when it starts (lvs_flush, /etc/keepalived/keepalived.conf:2).
             - keepalived runs the synchronisation daemon (the role lvs.ha_web.keepalived).
 

@@ -18,20 +18,20 @@ _display = Display()
 
 
 class ActionModule(ActionBase):
-    """Runs the module until no connection is left, or the patience is at its end."""
+    """Runs the module until no connection is left, or drain_timeout has passed."""
 
     _requires_connection = True
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         super().run(tmp, task_vars)
-        patience = self._patience()
+        timeout = self._drain_timeout()
         started = time.monotonic()
         result = self._module(0, task_vars)
         counts = _counts(result)
         changed, diff, servers = result.get("changed"), result.get("diff"), result.get("servers", [])
-        idle = not patience or self._task.check_mode
+        idle = not timeout or self._task.check_mode
         while not (idle or result.get("failed")):
-            left = patience - (time.monotonic() - started)
+            left = timeout - (time.monotonic() - started)
             if left <= 0:
                 break
             if counts[-1:] != [0]:
@@ -40,22 +40,22 @@ class ActionModule(ActionBase):
             counts += [count for count in _counts(result) if counts[-1:] != [count]]
             idle = result.get("drained")
         result.update(changed=changed, counts=counts, seconds=round(time.monotonic() - started, 1))
-        # Of before, the first has told.
+        # Only the first call has seen the previous state.
         for now, first in zip(result.get("servers", []), servers):
             now.update(before=first["before"], weight_before=first["weight_before"])
         if diff:
             result["diff"] = diff
         return result
 
-    def _patience(self) -> float:
+    def _drain_timeout(self) -> float:
         given = self._task.args.get("drain_timeout") or 0
         try:
             return float(given)
         except (TypeError, ValueError):
-            raise AnsibleActionFail(f"drain_timeout {given!r} is no number of seconds.") from None
+            raise AnsibleActionFail(f"drain_timeout {given!r} is not a number of seconds.") from None
 
     def _module(self, seconds: float, task_vars: dict[str, Any] | None) -> dict[str, Any]:
-        silence = self._task.args.get("silence", self._patience())
+        silence = self._task.args.get("silence", self._drain_timeout())
         arguments = {**self._task.args, "drain_timeout": seconds, "silence": silence}
         result: dict[str, Any] = self._execute_module(
             module_name="lvs.ha_web.real_server", module_args=arguments, task_vars=task_vars

@@ -209,7 +209,7 @@ def agree(page: Page, heard: Mapping[str, Sequence[Heard]]) -> Outcome:
             return Outcome(
                 problem=Problem(
                     item,
-                    f"{name} shows another page each time.",
+                    f"{name} returns a different page each time.",
                     "Check it by status or regex, or choose a page that stays the same.",
                 )
             )
@@ -221,7 +221,7 @@ def agree(page: Page, heard: Mapping[str, Sequence[Heard]]) -> Outcome:
             problem=Problem(
                 item,
                 f"no server shows the page: {'; '.join(silent)}.",
-                "Deploy the web servers first, and let the page be there on one of them.",
+                "Deploy the web servers first, with the page on at least one of them.",
             ),
             shown=False,
         )
@@ -245,7 +245,7 @@ def find(pages: Sequence[Page]) -> dict[str, Outcome]:
     return {page.name: agree(page, {server.name: next(answers) for server in page.servers}) for page in pages}
 
 
-def told(problems: Sequence[Problem]) -> str:
+def error_report(problems: Sequence[Problem]) -> str:
     """Return problems as text."""
     return report(problems, "the pages that checks compare", "nothing was changed")
 

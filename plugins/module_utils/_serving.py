@@ -31,7 +31,7 @@ def is_served(table: Table, service: Mapping[str, Any]) -> bool:
     return any(found.get(ipaddress.ip_address(server["address"])) for server in service["real_servers"])
 
 
-def refusals(table: Table, service: Mapping[str, Any]) -> Iterator[str]:
+def server_errors(table: Table, service: Mapping[str, Any]) -> Iterator[str]:
     """Yield why each server of a service gets nothing, and what it answers when it is asked as keepalived asks."""
     found = weights(table, service)
     for server in service["real_servers"]:
@@ -46,7 +46,7 @@ def refusals(table: Table, service: Mapping[str, Any]) -> Iterator[str]:
         yield f"{server['name']} {wrong}"
 
 
-def silence(service: Mapping[str, Any]) -> str:
+def client_error(service: Mapping[str, Any]) -> str:
     """Ask a service at its address, and return what is wrong with the answer: nothing where it cannot be asked."""
     if service["protocol"] != "tcp" or not service["address"] or not service["port"]:
         return ""

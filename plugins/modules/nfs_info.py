@@ -2,29 +2,29 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What a host has of NFS."""
+"""A host's NFS exports and mounts."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: nfs_info
-short_description: Read what a host exports and mounts by NFS, and what its kernel can
+short_description: Read a host's NFS exports, mount units and supported file systems
 version_added: 0.4.0
 author:
   - The lvs.ha_web authors (@lvs)
 description:
-  - The role C(nfs) asks it before it changes anything. No share is touched, so a server that is off holds up nobody.
+  - The role C(nfs) calls it before any change. It accesses no share, so an unreachable server does not block it.
 options:
   exports_file:
-    description: The role's own file of exports.
+    description: The role's own exports file.
     type: path
     required: true
   mark:
-    description: The line by which the role knows its own mount units.
+    description: The comment line that marks the role's mount units.
     type: str
     required: true
   file_systems:
-    description: Those to look for in the kernel.
+    description: The file systems to look for in the kernel.
     type: list
     elements: str
     default: [nfsd, nfs4]
@@ -34,7 +34,7 @@ extends_documentation_fragment:
 """
 
 EXAMPLES = r"""
-- name: Look at what the host has of NFS
+- name: Read the host's NFS exports and mounts
   lvs.ha_web.nfs_info:
     exports_file: /etc/exports.d/ha-web.exports
     mark: "# A share of the web cluster."
@@ -48,15 +48,15 @@ kernel:
   type: list
   elements: str
 version3:
-  description: Whether the host mounts something by version 3, now or at boot.
+  description: Whether the host mounts anything with NFSv3, now or at boot.
   returned: success
   type: bool
 exports:
-  description: Whether O(exports_file) is there.
+  description: Whether O(exports_file) exists.
   returned: success
   type: bool
 clients:
-  description: The addresses in it.
+  description: The client addresses in O(exports_file).
   returned: success
   type: list
   elements: str
@@ -66,17 +66,17 @@ exported:
   type: list
   elements: dict
 foreign:
-  description: The lines of all other files of exports.
+  description: The lines of all other exports files.
   returned: success
   type: list
   elements: str
 sources:
-  description: What RV(units) mount.
+  description: The sources of RV(units).
   returned: success
   type: list
   elements: str
 units:
-  description: The mount units that hold O(mark).
+  description: The mount units that contain O(mark).
   returned: success
   type: list
   elements: str

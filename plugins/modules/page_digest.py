@@ -8,17 +8,16 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: page_digest
-short_description: Find the digests of pages as keepalived's checks compare them
+short_description: Compute page digests for keepalived's HTTP health checks
 version_added: 0.2.0
 author:
   - The lvs.ha_web authors (@lvs)
 description:
-  - Asks servers for pages, from the host, in the words of keepalived's C(HTTP_GET) and C(SSL_GET), and returns the MD5
-    sum of each page, which is the one that C(genhash) prints.
+  - Requests pages from servers exactly as keepalived's C(HTTP_GET) and C(SSL_GET) do, and returns the MD5 sum of each
+    page, as C(genhash) prints it.
   - A server that does not answer, or with a status that the check would not accept, is left out. All others must show
     the same page, twice; at least one must show it.
-  - Redirections are not followed, certificates are not looked at, and what a server sends in chunks counts with the
-    sizes of the chunks, all as keepalived does it.
+  - As in keepalived, redirects are not followed, certificates are not verified, and chunked responses are not decoded.
 options:
   pages:
     description: The pages.
@@ -27,7 +26,7 @@ options:
     required: true
     suboptions:
       name:
-        description: What the page is called in RV(digests) and in errors. Unique.
+        description: The page's name in RV(digests) and in errors. Unique.
         type: str
         required: true
       type:
@@ -42,12 +41,12 @@ options:
       statuses:
         description:
           - The statuses that count as an answer, such as V(200) or V(200-299).
-          - Without them those from 200 to 299, as for keepalived.
+          - By default 200 to 299, as in keepalived.
         type: list
         elements: str
         default: []
       sni:
-        description: Whether to name the host in the handshake of TLS.
+        description: Whether to send the host name in the TLS handshake.
         type: bool
         default: false
       timeout:
@@ -55,21 +54,21 @@ options:
         type: float
         default: 1
       retries:
-        description: How often a server that fails is asked again.
+        description: How often to retry a server that fails.
         type: int
         default: 1
       retry_delay:
-        description: Seconds before that.
+        description: Seconds before each retry.
         type: float
         default: 0.2
       servers:
-        description: Who is asked.
+        description: The servers to request the page from.
         type: list
         elements: dict
         required: true
         suboptions:
           name:
-            description: What the server is called in errors. Unique among the servers of the page.
+            description: The server's name in errors. Unique among the servers of the page.
             type: str
             required: true
           address:
@@ -109,7 +108,7 @@ EXAMPLES = r"""
           - {name: web2, address: 192.0.2.22, port: 80, host: www.example.org}
   register: lvs1_pages
 
-- name: Show it
+- name: Show the digest
   ansible.builtin.debug:
     var: lvs1_pages.digests.logo
 """
@@ -155,7 +154,7 @@ def main() -> None:
     found = _page_digest.find([_page_digest.read_page(values) for values in module.params["pages"]])
     problems = [one.problem for one in found.values() if one.problem and (one.shown or not module.check_mode)]
     if problems:
-        module.fail_json(msg=_page_digest.told(problems))
+        module.fail_json(msg=_page_digest.error_report(problems))
     unshown = {name: one.problem for name, one in found.items() if one.problem}
     for problem in unshown.values():
         module.warn(f"{problem.item}: {problem.message} Its digest is shown as zeros.")

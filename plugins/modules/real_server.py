@@ -15,9 +15,8 @@ author:
 description:
   - Writes the track files by which keepalived of a director, as the role P(lvs.ha_web.keepalived#role) sets it up,
     changes the weight of a real server. What they say outlasts a reload, a restart and a reboot.
-  - To be run on every director, in check mode first, so that a refusal by one of them comes before any has changed.
-  - It waits until the kernel's table shows what is wanted.
-  - While it waits for connections, it says how many are left.
+  - Run it on every director, in check mode first, so that a refusal comes before any director has changed.
+  - It waits until the IPVS table shows the new weight, and reports how many connections are left while draining.
 options:
   name:
     description: Name or address of the real server.
@@ -26,8 +25,8 @@ options:
   state:
     description:
       - V(drained) gives it the weight 0. It gets no new connection and finishes those that it has.
-      - V(updating) is the same, of a server that will come back by itself at the end of an update. What an operator has
-        V(drained) stays so.
+      - V(updating) is the same, for a server that is restored automatically after an update. A server that an operator
+        has V(drained) stays drained.
       - V(enabled) gives it its weight, provided that it passes its health checks.
     type: str
     choices: [drained, updating, enabled]
@@ -41,11 +40,11 @@ options:
     elements: str
     default: []
   force:
-    description: Drain also the last server of a service that has any weight.
+    description: Drain the server even if it is the last one of a service with a weight above 0.
     type: bool
     default: false
   timeout:
-    description: Seconds that keepalived and the kernel get to do what is wanted.
+    description: Seconds to wait for keepalived to apply the change.
     type: float
     default: 10
   drain_timeout:
@@ -53,23 +52,21 @@ options:
       - Seconds to wait for the connections of a server that is drained. It ends earlier when there has been no active
         one for a second.
       - Where C(net.ipv4.vs.expire_quiescent_template) is 0, persistent clients are waited for as well.
-      - A director that does not hold a service's VIP waits for none of its connections. Those that it has were told by
-        the one that does, or are of a time when it held the VIP itself, and such are remembered for minutes after
-        their end.
+      - A director that does not hold a service's VIP waits for none of its connections. Its entries were synchronised
+        from the master, or date from when it was master, and stay for minutes after the connection has ended.
     type: float
     default: 0
   silence:
     description:
-      - Seconds without a packet after which an active connection is not waited for. For minutes after a VIP has come
-        here, some are remembered whose end was not told any more. By default O(drain_timeout).
-      - The kernel tells it of TCP services with one address and port.
+      - Seconds without a packet after which an active connection is not waited for. For minutes after a failover the
+        table has entries whose end was never synchronised. By default O(drain_timeout).
+      - Applies to TCP services with one address and port.
     type: float
   healthy:
     description:
       - Seconds for which a server must have been in the kernel's table, without a break, before it is V(enabled).
         keepalived removes one that fails its health checks.
-      - At least the bound on removing a failed server, after something on it has changed. The O(timeout) must be
-        longer.
+      - After a change on the server, use at least the time that its checks need to fail. O(timeout) must be longer.
     type: float
     default: 0
   deployed_only:
@@ -81,7 +78,7 @@ options:
     version_added: 0.5.0
 attributes:
   check_mode:
-    description: Says what would change, and refuses what would be refused.
+    description: Reports what would change, and refuses what would be refused.
     support: full
   diff_mode:
     description: Shows the weights.
@@ -100,7 +97,7 @@ EXAMPLES = r"""
     virtual_services: "{{ ha_web_topology.virtual_services }}"
     drain_timeout: 60
 
-- name: Put it back when it is well
+- name: Restore web2 once it passes its health checks
   lvs.ha_web.real_server:
     name: web2
     state: enabled
@@ -125,19 +122,19 @@ servers:
       type: str
       sample: /var/lib/ha-web/track/servers/web/web2
     before:
-      description: What it was before, one of the choices of O(state).
+      description: Its previous state, one of the choices of O(state).
       type: str
       sample: enabled
     weight_before:
-      description: Its weight in the kernel before, or null where it was in none of the kernel's tables.
+      description: Its previous weight in the IPVS table, or null if it was not in the table.
       type: int
       sample: 1
     weight:
-      description: Likewise now, or in check mode as before.
+      description: Its weight now; in check mode the previous one.
       type: int
       sample: 0
     active_connections:
-      description: How many it has on this director.
+      description: Its active connections on this director.
       type: int
       sample: 0
     inactive_connections:
@@ -145,15 +142,15 @@ servers:
       type: int
       sample: 3
     persistent_connections:
-      description: Clients that stay with it.
+      description: Clients bound to it by persistence.
       type: int
       sample: 0
     silent_connections:
-      description: Those of the active ones that are not waited for any more, because nothing has been heard of them.
+      description: Active connections that are not waited for, because they were idle for O(silence) seconds.
       type: int
       sample: 0
     comes_here:
-      description: Whether they come by this director, as far as the addresses that it holds tell.
+      description: Whether the service's traffic passes this director, judging by the addresses that it holds.
       type: bool
       sample: true
 seconds:
@@ -163,11 +160,11 @@ seconds:
   sample: 1.2
 unknown:
   description: Internal. The director does not send to the server yet.
-  returned: with O(deployed_only), where that is so
+  returned: with O(deployed_only), if true
   type: bool
   version_added: 0.5.0
 drained:
-  description: Whether no active connection is left that comes by this director and is not silent.
+  description: Whether no active connection is left that passes this director and is not idle.
   returned: success
   type: bool
   sample: true
@@ -252,13 +249,13 @@ def refuse_the_last(table: Table, found: list[Place]) -> None:
         if 0 < left < quorum:
             raise RefusalError(
                 f"without {place.chosen.server['name']}, {service['name']} ({place.service}) has the weight {left}, and"
-                f" with less than {quorum} keepalived sends everybody to the sorry server. Restore another first, or"
+                f" with less than {quorum} keepalived sends all clients to the sorry server. Restore another first, or"
                 " set force."
             )
         if not left:
             raise RefusalError(
                 f"{place.chosen.server['name']} is the last server with any weight of {place.chosen.service['name']}"
-                f" ({place.service}): nobody would serve it. Restore another first, or set force."
+                f" ({place.service}): the service would be down. Restore another first, or set force."
             )
 
 
@@ -309,13 +306,13 @@ class Director:
             if missing:
                 since = time.monotonic()
                 return ", ".join(sorted({name for name, _port in missing}))
-            return "" if time.monotonic() - since >= seconds else f"anything for {seconds:g} s without a break"
+            return "" if time.monotonic() - since >= seconds else f"its services for {seconds:g} s without a break"
 
         missing = self._wait(stayed)
         if missing:
             raise RefusalError(
-                f"{self._chosen[0].server['name']} does not pass its health checks: after {self._timeout:g} s it is no"
-                f" server of {missing}. It stays without weight. Mend it, or look into keepalived's journal here."
+                f"{self._chosen[0].server['name']} does not pass its health checks: after {self._timeout:g} s it is"
+                f" not in the pool of {missing}. It stays drained. Fix the server, or check keepalived's journal here."
             )
 
     def wait_until_obeyed(self, wanted: dict[str, int]) -> None:
@@ -339,7 +336,7 @@ class Director:
         left = self._wait(differing)
         if left:
             raise RefusalError(
-                f"keepalived has not done what its track files say: {left} after {self._timeout:g} s. Is it running"
+                f"keepalived has not applied its track files: {left} after {self._timeout:g} s. Is it running"
                 " here, with the configuration of site.yml?"
             )
 
@@ -508,7 +505,7 @@ def main() -> None:
     wanted = module.params
     if wanted["weight"] is not None and (wanted["state"] != "enabled" or not 0 <= wanted["weight"] <= 65535):
         module.fail_json(
-            msg="weight is of a server that is enabled, from 0 to 65535. Set state: enabled, or leave it out."
+            msg="weight must be 0 to 65535, and needs an enabled server. Set state: enabled, or leave it out."
         )
     if wanted["healthy"] and wanted["timeout"] <= wanted["healthy"]:
         module.fail_json(msg=f"timeout must be longer than healthy, {wanted['healthy']:g} s.")

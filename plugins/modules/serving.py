@@ -8,24 +8,24 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: serving
-short_description: Stop where a virtual service has no server, or does not answer
+short_description: Check that each virtual service has a real server, or answers clients
 version_added: 0.4.0
 author:
   - The lvs.ha_web authors (@lvs)
 description:
-  - On directors, it waits until each virtual service has a real server with any weight in the kernel's table. Where one
-    has none, it asks the servers as keepalived does, and fails with what they answer.
-  - A service that has only its sorry server is not served.
-  - On a host that is neither director nor real server, it can ask the services as a client does.
+  - On directors, it waits until each virtual service has a real server with a weight above 0 in the IPVS table. If one
+    has none, it repeats keepalived's health checks and fails with their results.
+  - A service that has only its sorry server counts as down.
+  - On a host that is neither director nor real server, it can test the services as a client.
 options:
   as_client:
     description:
-      - Ask each TCP service at its address, with the request of its health check. A director or real server cannot, for
-        to its kernel the address is its own.
+      - Send each TCP service the request of its health check, at its VIP. This does not work on a director or real
+        server, where the VIP is a local address.
     type: bool
     default: false
   timeout:
-    description: Seconds that all services get to have servers.
+    description: Seconds to wait for all services to have a server.
     type: float
     default: 30
 seealso:
@@ -36,7 +36,7 @@ extends_documentation_fragment:
 """
 
 EXAMPLES = r"""
-- name: Stop where nobody is served
+- name: Check that all virtual services have a server
   lvs.ha_web.serving:
     virtual_services: "{{ ha_web_topology.virtual_services }}"
 """
@@ -58,7 +58,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.kernel import Kernel, KernelError
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.model import Table
 from ansible_collections.lvs.ha_web.plugins.module_utils._managed_services import is_on
-from ansible_collections.lvs.ha_web.plugins.module_utils._serving import is_served, refusals, silence
+from ansible_collections.lvs.ha_web.plugins.module_utils._serving import client_error, is_served, server_errors
 
 POLL = 0.2  # seconds between looks at the kernel
 
@@ -79,13 +79,13 @@ def without_servers(services: Services, timeout: float) -> Iterator[str]:
         table = read(kernel, services)
     for one in services:
         if not is_served(table, one):
-            yield f"{_name(one)} has no server: {', '.join(refusals(table, one))}"
+            yield f"{_name(one)} has no server: {', '.join(server_errors(table, one))}"
 
 
 def without_answer(services: Services) -> Iterator[str]:
     """Ask all services, and yield those that do not answer."""
     for one in services:
-        words = silence(one)
+        words = client_error(one)
         if words:
             yield f"{_name(one)} does not answer clients: {words}"
 

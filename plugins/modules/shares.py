@@ -2,13 +2,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Tries shares before they are used, and moves their files."""
+"""Test-mounts shares before they are used, and moves their files."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: shares
-short_description: Try shares before they are mounted, and copy the files of those that move
+short_description: Test-mount shares, and copy the files of those that move
 version_added: 0.4.0
 author:
   - The lvs.ha_web authors (@lvs)
@@ -17,7 +17,7 @@ description:
   - A share moves when its mount unit names another source than is declared. Nothing is removed from the old one.
 options:
   mounts:
-    description: The shares, as P(lvs.ha_web.nfs_client#filter) returns them.
+    description: The shares, as the role's configuration lists them.
     type: list
     elements: dict
     required: true
@@ -30,19 +30,19 @@ options:
     type: str
     default: tried
     choices:
-      tried: Mounts aside what moves, and what others serve unless it is deployed as declared. Changes nothing.
+      tried: Test-mounts shares that move, and external ones that are new or changed. Changes nothing.
       copied: Copies the files while they are in use. On one host.
-      sealed: Makes the old shares read-only, and waits for who still writes. On all hosts.
+      sealed: Makes the old shares read-only, and waits for writers to finish. On all hosts.
       complete: Copies what has changed since. On one host.
-      switched: Mounts what the units say by now, in the place of the sealed shares. On all hosts.
+      switched: Replaces the read-only shares with what their units now specify. On all hosts.
       abandoned: Ends an unfinished copy on shares that go into use as they are.
   timeout:
-    description: Seconds to wait for who still writes.
+    description: Seconds to wait for writers.
     type: int
     default: 30
 attributes:
   check_mode:
-    description: Tries shares, by their port alone where their client is not installed. Copies nothing.
+    description: Tests shares, by their port alone if their client is not installed. Copies nothing.
     support: full
   diff_mode:
     description: Shows no differences.
@@ -52,9 +52,9 @@ extends_documentation_fragment:
 """
 
 EXAMPLES = r"""
-- name: Stop where a share cannot be mounted
+- name: Check that the shares can be mounted
   lvs.ha_web.shares:
-    mounts: "{{ (nfs_mounts | lvs.ha_web.nfs_client).mounts }}"
+    mounts: "{{ __nfs_client.mounts }}"
 """
 
 RETURN = r"""
@@ -106,12 +106,12 @@ def _copy(module: AnsibleModule, stack: ExitStack, mount: Mount) -> bool:
     except ShareError as error:
         there = new.entries()
         if mirror.MARK in there or (not there and mounts.is_mounted(mount["path"])):
-            raise ShareError(f"the old {error} Or go on without its files: -e nfs_copy=false.") from error
+            raise ShareError(f"the old {error} Or continue without its files: -e nfs_copy=false.") from error
         module.warn(f"No files were copied to {mount['source']}, as the old {error}")
         return False
     source = mounts.deployed(mount)["source"]
     if not mirror.begin(old, new, source):
-        module.warn(f"No files were copied to {mount['source']}: it has files of all their names.")
+        module.warn(f"No files were copied to {mount['source']}: it already has files with all the same names.")
         return False
     began = time.monotonic()
     mirror.mirror(old, new, source, last=False)
@@ -170,7 +170,7 @@ def main() -> None:
         for new in () if errors else complete:
             mirror.finish(new)
     if errors:
-        module.fail_json(msg=" ".join([*errors, "What is mounted stays."]))
+        module.fail_json(msg=" ".join([*errors, "The mounts are unchanged."]))
     module.exit_json(changed=state != "tried", moving=moving)
 
 

@@ -11,8 +11,13 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from typing import Any
 
-from ..module_utils._problems import Problem
+from ansible.errors import AnsibleFilterError
+from ansible.module_utils.parsing.convert_bool import boolean
+
+from ..module_utils._problems import Problem, report
 from ._fields import PORTS, Entry, Problems, mappings, paired, quote, whole
+from ._inventory import plain
+from ._role import Role
 from ._topology.model import Opening
 
 FAMILIES = {"ipv4": ("ip", "ipv4_addr", "icmp"), "ipv6": ("ip6", "ipv6_addr", "icmpv6")}
@@ -30,84 +35,101 @@ _RECORD = "#= "
 
 
 @dataclass(frozen=True)
-class Wishes:
-    """What the user opens beside the topology; raw are lines of nft."""
+class Settings:
+    """What the user opens besides the topology; raw are nft rules."""
 
     ssh: list[Opening]
     allow: list[Opening]
     raw: list[str]
 
 
-@dataclass(frozen=True)
-class Connection:
-    """The ssh connection through which Ansible came."""
+def configure(role: Role, connection: str = "", former: str = "") -> dict[str, Any]:
+    """``ruleset`` also keeps open what the host's ``former`` ruleset opens; ``declared`` does not."""
+    if not boolean(role.variable("ha_web_firewall", False), strict=False):
+        return {"errors": ""}
+    settings, problems = read(role)
+    openings = [Opening(**one) for one in role.node.get("openings", ())]
+    return {
+        "errors": _errors(settings, problems, role.node.get("unstated", ()), connection),
+        "ruleset": ruleset(openings, settings, recorded(former)),
+        "declared": ruleset(openings, settings, ()),
+    }
 
-    source: str
-    address: str
-    port: int
+
+def firewall_errors(values: Mapping[str, Any], unstated: Sequence[str] = (), connection: str = "") -> str:
+    return _errors(*read(plain(values)), unstated, connection)
 
 
-def read(values: Mapping[str, Any]) -> tuple[Wishes, list[Problem]]:
+def firewall_ruleset(
+    values: Mapping[str, Any], openings: Sequence[Mapping[str, Any]] = (), former: str = ""
+) -> dict[str, Any]:
+    settings, problems = read(plain(values))
+    if problems:
+        raise AnsibleFilterError(_errors(settings, problems, (), ""))
+    return ruleset([Opening(**plain(one)) for one in openings], settings, recorded(former))
+
+
+def _errors(settings: Settings, problems: Sequence[Problem], unstated: Sequence[str], connection: str) -> str:
+    problems = problems or [*_uncovered(unstated, settings), *_lockout(connection, [*settings.ssh, *settings.allow])]
+    return report(problems, "the firewall", "nothing was changed") if problems else ""
+
+
+def read(values: Mapping[str, Any]) -> tuple[Settings, list[Problem]]:
     """Read the role's variables by their names without firewall_; what is wrong is left out and reported."""
     problems = Problems()
     item = "firewall_ssh_ports"
     ssh_ports = _ports(problems, item, "", values.get("ssh_ports"))
     if not ssh_ports and not problems.found:
-        problems.add(item, "no ports.", "Write the ports that sshd listens at: [22].")
+        problems.add(item, "no ports.", "Write the ports that sshd listens on: [22].")
     item = "firewall_ssh_from"
     ssh_from = _networks(problems, item, "", values.get("ssh_from"))
     ssh = Opening("ssh", ["ssh"], "", "tcp", ssh_ports, ssh_from, [])
-    wishes = Wishes(list(_by_family(ssh)), _allow(problems, values.get("allow")), _raw(problems, values.get("raw")))
-    return wishes, problems.found
+    settings = Settings(list(_by_family(ssh)), _allow(problems, values.get("allow")), _raw(problems, values.get("raw")))
+    return settings, problems.found
 
 
-def unstated(missing: Iterable[str], wishes: Wishes) -> Iterator[Problem]:
-    """What the topology leaves to the user, where the user says nothing at all."""
-    if wishes.allow or wishes.raw:
+def _uncovered(missing: Iterable[str], settings: Settings) -> Iterator[Problem]:
+    """What the topology leaves to the user, if the user has no rules at all."""
+    if settings.allow or settings.raw:
         return
     for what in missing:
         yield Problem(
             "firewall_allow",
-            f"nobody declares {what}.",
+            f"no rule covers {what}.",
             f"Open what it needs, on this host: firewall_allow: [{_EXAMPLE}].",
         )
 
 
-def connection(text: str) -> Connection | None:
-    """Read what sshd leaves in the environment, SSH_CONNECTION; None where it says nothing."""
-    words = text.split()
+def _lockout(connection: str, opened: Iterable[Opening]) -> Iterator[Problem]:
+    """Ansible's own connection, if the ruleset would block it. ``connection`` is SSH_CONNECTION; empty without SSH."""
+    words = [word.partition("%")[0] for word in connection.split()]
     if len(words) != 4:
-        return None
-    source, _source_port, address, port = words
-    return Connection(source.partition("%")[0], address.partition("%")[0], int(port))
-
-
-def cut_off(came: Connection | None, opened: Iterable[Opening]) -> Iterator[Problem]:
-    """Ansible's own connection, where the ruleset would end it."""
-    if came and not any(_admits(opening, came) for opening in opened):
+        return
+    source, _source_port, destination, port = words
+    if not any(_admits(opening, source, destination, int(port)) for opening in opened):
         yield Problem(
             "firewall_ssh_from",
-            f"Ansible came over ssh from {came.source} to port {came.port}, which would be closed.",
-            f"Add the address to firewall_ssh_from, and the port to firewall_ssh_ports: [{came.port}].",
+            f"Ansible is connected over SSH from {source} to port {port}, which would be blocked.",
+            f"Add the address to firewall_ssh_from, and the port to firewall_ssh_ports: [{port}].",
         )
 
 
-def _admits(opening: Opening, came: Connection) -> bool:
+def _admits(opening: Opening, source: str, destination: str, port: int) -> bool:
     def holds(networks: Sequence[str], address: str) -> bool:
         known = [ipaddress.ip_network(network) for network in networks]
         return not known or any(ipaddress.ip_address(address) in network for network in known)
 
-    def spans(port: str) -> bool:
-        first, _dash, last = port.partition("-")
-        return int(first) <= came.port <= int(last or first)
+    def spans(ports: str) -> bool:
+        first, _dash, last = ports.partition("-")
+        return int(first) <= port <= int(last or first)
 
     return (
         opening.purpose in ("ssh", "allow")
         and opening.protocol == "tcp"
         and not opening.interface
         and (not opening.ports or any(map(spans, opening.ports)))
-        and holds(opening.sources, came.source)
-        and holds(opening.destinations, came.address)
+        and holds(opening.sources, source)
+        and holds(opening.destinations, destination)
     )
 
 
@@ -117,12 +139,12 @@ def recorded(ruleset: str) -> list[Opening]:
     return [Opening(**json.loads(line[len(_RECORD) :])) for line in lines]
 
 
-def ruleset(declared: Sequence[Opening], wishes: Wishes, former: Sequence[Opening]) -> dict[str, Any]:
+def ruleset(declared: Sequence[Opening], settings: Settings, former: Sequence[Opening]) -> dict[str, Any]:
     """Return the parts of the file, what was open before included: its senders are still to learn of the change.
 
     Balanced traffic and its replies are elements of sets, looked up in one step however many there are.
     """
-    lasting = [*declared, *wishes.allow]
+    lasting = [*declared, *settings.allow]
     lasting += [opening for opening in former if not any(_equal(opening, other) for other in lasting)]
     ported = [opening for opening in lasting if opening.ports]
     return {
@@ -133,8 +155,10 @@ def ruleset(declared: Sequence[Opening], wishes: Wishes, former: Sequence[Openin
             if (found := _set(name, family, [one for one in ported if (one.purpose, one.family) == (purpose, family)]))
         ],
         "unported": [_rule(opening) for opening in lasting if opening.purpose == "service" and not opening.ports],
-        "raw": wishes.raw,
-        "rules": [_rule(opening) for opening in [*wishes.ssh, *lasting] if opening.purpose not in ("service", "reply")],
+        "raw": settings.raw,
+        "rules": [
+            _rule(opening) for opening in [*settings.ssh, *lasting] if opening.purpose not in ("service", "reply")
+        ],
         "record": [_RECORD + json.dumps(asdict(opening)) for opening in lasting],
     }
 
@@ -222,12 +246,12 @@ def _allow(problems: Problems, value: Any) -> list[Opening]:
 def _raw(problems: Problems, value: Any) -> list[str]:
     item = "firewall_raw"
     if not isinstance(value, list) or not all(isinstance(line, str) and line.isprintable() for line in value):
-        problems.add(item, "not a list of lines.", "Write a list of strings, one rule of nft each.")
+        problems.add(item, "not a list of lines.", "Write a list of strings, one nft rule each.")
         return []
     for line in value:
         # What nft would read as the end of the chain, and not as a rule of it.
         if not paired(line):
-            problems.add(item, f"the braces of {quote(line)} do not pair.", "Close in each line what it opens.")
+            problems.add(item, f"the braces of {quote(line)} do not pair.", "Close each brace in the same line.")
     return list(value)
 
 

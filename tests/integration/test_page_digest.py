@@ -196,7 +196,7 @@ def test_refused_as_by_genhash(module: Module, site: Site, path: str) -> None:
     assert result["msg"] == (
         "1 error in the pages that checks compare; nothing was changed.\n"
         f"  http {path} ({path}): no server shows the page: web1 {REFUSED[path][1]}.\n"
-        "      Deploy the web servers first, and let the page be there on one of them."
+        "      Deploy the web servers first, with the page on at least one of them."
     )
 
 

@@ -129,7 +129,7 @@ def test_last_server(module: Module, saved: Saved, services: Services, ipvsadm: 
 def test_server_without_which_the_quorum_is_lost(module: Module, saved: Saved, services: Services) -> None:
     services[0] |= {"quorum": 2, "hysteresis": 0, "sorry_server": {"name": "sorry"}}
     refused = module("real_server", name="web2", virtual_services=services)
-    assert "has the weight 1, and with less than 2 keepalived sends everybody to the sorry server" in refused["msg"]
+    assert "has the weight 1, and with less than 2 keepalived sends all clients to the sorry server" in refused["msg"]
     assert weights(saved) == [1, 1]
     services[0]["hysteresis"] = 1
     assert module("real_server", name="web2", virtual_services=services, check=True)["changed"]
@@ -139,11 +139,11 @@ def test_server_without_which_the_quorum_is_lost(module: Module, saved: Saved, s
     ("options", "words"),
     [
         ({"name": "web9"}, "web9 is no real server of any virtual service. Real servers are: web1, web2."),
-        ({"name": "web1", "weight": 3}, "weight is of a server that is enabled"),
+        ({"name": "web1", "weight": 3}, "weight must be 0 to 65535, and needs an enabled server"),
         ({"name": "web1", "state": "enabled", "weight": -1}, "from 0 to 65535"),
         ({"name": "web1", "services": ["shop"]}, "shop is no virtual service. Services are: web."),
         ({"name": "web1", "state": "enabled", "healthy": 20}, "timeout must be longer than healthy, 20 s."),
-        ({"name": "web1", "timeout": 0.5}, "keepalived has not done what its track files say"),
+        ({"name": "web1", "timeout": 0.5}, "keepalived has not applied its track files"),
     ],
 )
 def test_refused(module: Module, saved: Saved, services: Services, options: dict[str, Any], words: str) -> None:
@@ -158,7 +158,7 @@ def test_sick_server_is_not_restored(module: Module, services: Services, ipvsadm
     ipvsadm("-d", "-t", "10.9.1.1:80", "-r", "10.9.2.2:80")
     options = {"state": "enabled", "healthy": 0.3, "timeout": 1}
     refused = module("real_server", name="web2", virtual_services=services, **options)
-    assert "web2 does not pass its health checks: after 1 s it is no server of web." in refused["msg"]
+    assert "web2 does not pass its health checks: after 1 s it is not in the pool of web." in refused["msg"]
     assert file.read_text(encoding="ascii") == "-100000\n"
 
 
@@ -180,7 +180,7 @@ def test_file_on_a_disk_that_takes_no_more(module: Module, services: Services, t
         with pytest.raises(OSError, match="No space left"):
             (disk / "rest").write_bytes(bytes(16_384))
         drain = {"name": "web1", "virtual_services": services, "timeout": 0.5}
-        assert "keepalived has not done" in module("real_server", **drain)["msg"]
+        assert "keepalived has not applied" in module("real_server", **drain)["msg"]
         assert file.read_text(encoding="ascii") == "-100000\n"
         subprocess.run(["mount", "-o", "remount,ro", disk], check=True)
         refused = module("real_server", state="enabled", **drain)["msg"]

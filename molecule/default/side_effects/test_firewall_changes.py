@@ -105,7 +105,7 @@ def test_role_does_not_lock_ansible_out(cluster: Cluster) -> None:
     before = ruleset(cluster)
     came = "198.51.100.7 51234 192.0.2.21 2222"
     words = refused(cluster, ansible_python_interpreter=f"/usr/bin/env 'SSH_CONNECTION={came}' /usr/bin/python3")
-    assert "Ansible came over ssh from 198.51.100.7 to port 2222, which would be closed." in words
+    assert "Ansible is connected over SSH from 198.51.100.7 to port 2222, which would be blocked." in words
     assert ruleset(cluster) == before
 
 

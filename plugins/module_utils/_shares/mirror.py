@@ -180,7 +180,7 @@ def begin(old: Folder, new: Folder, source: str) -> bool:
     """Mark the new share as a copy of source, unless it has the files already; return whether to copy."""
     # One of a move that was given up.
     finish(old)
-    remedy = "Empty it, or take it as it is with -e nfs_copy=false."
+    remedy = "Empty it, or use it as it is with -e nfs_copy=false."
     there, mark = new.entries(), Mark(new, source)
     if there and MARK not in there:
         if lacks := next(_missing(old, new), ""):
@@ -196,7 +196,7 @@ def begin(old: Folder, new: Folder, source: str) -> bool:
             mark.create()
     except OSError as error:
         raise ShareError(
-            f"the new share takes no file: {error.strerror}. Export it for writing, and give its folder to www-data."
+            f"the new share is not writable: {error.strerror}. Export it read-write, and make www-data its owner."
         ) from error
     # Both are one, under two addresses.
     if _title(old, old.entries()) == mark.title:
@@ -235,7 +235,7 @@ def mirror(old: Folder, new: Folder, source: str, last: bool) -> int:
     """Copy what differs and remove what has gone; return how many files were copied. Nobody writes during the last."""
     mark = Mark(new, source)
     if not mark.is_of_this_move():
-        raise ShareError(f"the new share is no unfinished copy of {source} any more. See who else moves it.")
+        raise ShareError(f"the new share is no longer an unfinished copy of {source}. Is another run moving it?")
     with mark.recording() as record:
         return _mirror(old, new, _Pass(mark, record, last))
 
@@ -265,7 +265,7 @@ def _mirror(old: Folder, new: Folder, run: _Pass) -> int:
                     _file(old, new, name, found, run)
                     copied += 1
         except OSError as error:
-            remedy = "Let root be root on both shares for the move." if isinstance(error, PermissionError) else ""
+            remedy = "Use no_root_squash on both shares for the move." if isinstance(error, PermissionError) else ""
             raise ShareError(f"{old.path}{name} cannot be copied: {error.strerror}. {remedy}".strip()) from error
     return copied
 

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A share on one host: what its unit says, a mount on trial, the end of all writing, and the switch."""
+"""A share on one host: its mount unit, a test mount, making it read-only, and the switch to another source."""
 
 from __future__ import annotations
 
@@ -31,14 +31,14 @@ _REASONS = (
     (
         "access denied|not permitted|Permission denied|Authentication failed|not authorized",
         "the server refuses this host",
-        "Let its address in there, or correct user and key.",
+        "Allow this host's address on the server, or correct user and key.",
     ),
     (
         "No such file|failed to fetch volume file",
         "the server has no such path, or hides it from this host",
         "Correct path, or export it to this host.",
     ),
-    ("not supported", "the server speaks another version", "Name that in mount_options: [vers=3]."),
+    ("not supported", "the server speaks another version", "Set the version in mount_options: [vers=3]."),
 )
 
 
@@ -71,7 +71,7 @@ def reach(mount: Mount) -> None:
             errors.append(f"{server}: {error.strerror or error}")
     raise ShareError(
         f"{mount['source']} does not answer on port {mount['port']} ({'; '.join(errors)})."
-        " Correct server, or open the way to it."
+        " Correct server, or check routes and firewalls."
     )
 
 
@@ -128,7 +128,7 @@ def _why(said: str, log: str) -> str:
         if found := re.search(pattern, errors):
             return f"{reason} ({found[0]}). {remedy}"
     words = " ".join(errors.split())[:600].rstrip(".") or f"no answer in {_MOUNT_S} s"
-    return f"{words}. Look at the server, and at mount_options."
+    return f"{words}. Check the server and mount_options."
 
 
 def seal(run: Run, mount: Mount) -> None:
@@ -192,5 +192,5 @@ def wait_for_writers(path: str, seconds: float) -> None:
     end = time.monotonic() + seconds
     while writers := sorted(set(_writers(path))):
         if time.monotonic() > end:
-            raise ShareError(f"{', '.join(writers[:5])}. End that, or raise nfs_move_timeout.")
+            raise ShareError(f"{', '.join(writers[:5])}. Stop these processes, or raise nfs_move_timeout.")
         time.sleep(0.1)

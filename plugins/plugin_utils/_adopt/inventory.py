@@ -12,6 +12,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 from .._fields import masked
+from .._inventory import plain
 from .._keepalived.parser import Statement
 from .._topology.build import build
 from .._topology.declared.inventory import Inventory
@@ -72,10 +73,15 @@ def adopt(configurations: Mapping[str, str], addresses: Mapping[str, Sequence[st
         }
     }
     if not variables["ha_web_virtual_services"]:
-        problems = ["there is no virtual_server: say in ha_web_virtual_services what the VIPs serve"]
+        problems = ["there is no virtual_server: declare the VIPs' services in ha_web_virtual_services"]
     else:
         problems = _problems(inventory)
     return Adopted(inventory, [*map(masked, left), *problems])
+
+
+def adopted(configurations: Mapping[str, str], addresses: Mapping[str, Sequence[str]] | None = None) -> dict[str, Any]:
+    """The public filter."""
+    return adopt(plain(configurations), plain(addresses or {}))._asdict()
 
 
 def _host(addresses: Sequence[str], six: bool) -> dict[str, str]:
@@ -90,7 +96,8 @@ def _readable(name: str, text: str, left: list[str]) -> list[Statement]:
     blocks = top_level(name, text)
     elsewhere = [one for one in blocks if one.words[0].startswith("include") or "$" in "".join(lines(one))]
     left += [
-        f"{name}, line {one.where.rpartition(':')[2]}: {one.text} depends on what stands elsewhere" for one in elsewhere
+        f"{name}, line {one.where.rpartition(':')[2]}: {one.text} depends on an include or a parameter"
+        for one in elsewhere
     ]
     return [one for one in blocks if one not in elsewhere]
 

@@ -53,7 +53,7 @@ def services(name: str, text: str, left: list[str]) -> Iterator[dict[str, Any]]:
                 forwardings.add(_WAYS[found["way"] or "gate"])
                 servers.append({"address": address, "port": port, "weight": int(found["weight"] or 1)})
         if len(forwardings) > 1:
-            left.append(f"{where}: its real servers are reached in different ways; all get {min(forwardings)}")
+            left.append(f"{where}: its real servers use different forwarding methods; all get {min(forwardings)}")
         last = {key: values[-1] for key, values in options.items()}
         service |= {"forwarding": min(forwardings, default="dr"), "scheduler": last.get("scheduler", "wrr")}
         if last.get("protocol", "tcp") in ("udp", "sctp"):

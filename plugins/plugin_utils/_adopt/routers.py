@@ -38,7 +38,7 @@ def routers(files: Mapping[str, Sequence[Statement]], left: list[str]) -> tuple[
         own = {key: {director: one.pop(key) for director, one in everywhere.items() if key in one} for key in _OF_EACH}
         for director, one in everywhere.items():
             differs = sorted(key for key in {*router, *one} - {"peers"} if router.get(key) != one.get(key))
-            left += [f"{director}: vrrp_instance {name} has another {key} than {first}" for key in differs]
+            left += [f"{director}: vrrp_instance {name} has a different {key} than on {first}" for key in differs]
         strangers = [peer for peer in peers if peer not in own["addresses"].values()]
         interfaces = own["interface"]
         merged = {
@@ -167,7 +167,7 @@ def sync_groups(blocks: Sequence[Statement], left: list[str]) -> list[dict[str, 
             if members:
                 found.append({"name": one.words[1], "routers": members, **watched(block), **block.raw()})
             else:
-                left.append(f"{one.text} has no routers in a group {{ }}, and is none to keepalived")
+                left.append(f"{one.text} has no routers in a group {{ }}, so keepalived ignores it")
     return found
 
 

@@ -95,7 +95,7 @@ def _service(one: Statement, left: list[str]) -> dict[str, Any]:
     block = Block(one.children)
     protocol = block.words("protocol")
     if not protocol and one.words[1] != "fwmark":
-        left.append(f"{one.text} names no protocol, and keepalived takes it for UDP: add protocol TCP where it is that")
+        left.append(f"{one.text} names no protocol, so keepalived assumes UDP: add protocol TCP if that is wrong")
     scheduler = block.words("lvs_sched", "lb_algo") or ["wlc"]
     entry: dict[str, Any] = {"scheduler": scheduler[0], **_way(block.words("lvs_method", "lb_kind") or ["NAT"])}
     spoken = (protocol or ["udp"])[0].lower()
@@ -172,7 +172,7 @@ def _real_server(one: Statement, weight: dict[str, int], times: dict[str, Any], 
     }
     checks = [_check(single, times) for check in block.take(*_CHECKS) for single in _of_each_host(check)]
     if not checks:
-        left.append(f"{one.text} has no health check, and gets one of its port")
+        left.append(f"{one.text} has no health check, and gets a check of its port")
         checks = [{"type": "tcp"}]
     return {**entry, "checks": checks, **block.raw()}
 

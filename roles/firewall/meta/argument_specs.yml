@@ -16,14 +16,14 @@ argument_specs:
           - When it turns false again, the table, its unit and its file are removed.
         type: bool
       firewall_ssh_ports:
-        description: The ports at which the host is managed. By default the one through which Ansible comes.
+        description: The SSH ports. By default the one that Ansible connects to.
         type: list
         elements: str
         default: ["{{ ansible_port | default(22) }}"]
       firewall_ssh_from:
         description:
-          - Addresses and networks that may use O(firewall_ssh_ports). An empty list is anyone.
-          - The role refuses to close the connection through which Ansible came.
+          - Addresses and networks that may use O(firewall_ssh_ports). An empty list allows all.
+          - The role refuses rules that would block Ansible's own connection.
         type: list
         elements: str
         default: []
@@ -31,26 +31,26 @@ argument_specs:
         description:
           - What else to accept, a list of mappings with C(protocol), C(ports), C(from), C(to), C(interface) and
             C(comment). The role's README shows them.
-          - The services of firewall marks must stand here, on directors and real servers, for only the rules that set
+          - Firewall-mark services must be listed here, on directors and real servers, because only the rules that set
             the marks know their ports.
         type: list
         elements: dict
         default: []
       firewall_raw:
         description:
-          - Rules of nft that come first of all in the chain for incoming packets, one a line. They take effect at once.
+          - Raw nft rules at the top of the input chain, one per item. They take effect at once.
         type: list
         elements: str
         default: []
   close:
-    short_description: Close what is no longer declared
+    short_description: Close the ports that are no longer declared
     version_added: 0.2.0
     description:
-      - To be run after the directors, which must have stopped sending to what is given up.
+      - To be run after the directors, which must have stopped sending to the removed services.
     options: {}
   uninstall:
-    short_description: Leave a node as the role found it
+    short_description: Uninstall the role and restore the node's previous state
     version_added: 0.3.0
     description:
-      - The ruleset leaves the kernel with the unit that loads it; the tables of others stay.
+      - Removes the ruleset and its unit. Other nftables tables stay.
     options: {}

@@ -1,7 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Hold the host against the role's steps
+- name: Check that the firewall rules are valid
+  ansible.builtin.assert:
+    that: not __firewall.errors
+    fail_msg: "{{ __firewall.errors }}"
+    quiet: true
+
+- name: Audit the firewall
   lvs.ha_web.ensure:
     steps: "{{ __firewall_steps.values() | flatten }}"
     audit: {}
@@ -9,5 +15,5 @@
   register: __firewall_audit
   no_log: true
   vars:
-    # What is declared, and nothing that an earlier run has left open.
-    __firewall_former: ""
+    # Ports that an earlier run has left open count as drift.
+    __firewall_ruleset: "{{ __firewall.declared }}"

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Check what the role relies on
+- name: Run preflight checks
   ansible.builtin.import_tasks: preflight.yml
 
 - name: Install nftables
@@ -9,25 +9,25 @@
     role: "{{ __firewall_role | lvs.ha_web.footprint(__firewall_steps) }}"
     steps: "{{ __firewall_steps.install }}"
 
-- name: Ask the kernel, which could not be asked before
-  ansible.builtin.include_tasks: there.yml
+- name: Test the kernel with the newly installed nft
+  ansible.builtin.include_tasks: gather.yml
   when: "'nftables' not in packages_installed"
 
-- name: Stop where the kernel filters no packets
+- name: Check that the kernel supports nftables
   ansible.builtin.assert:
-    that: __firewall_there.rc == 0
+    that: __firewall_host.rc == 0
     fail_msg: >-
-      The kernel {{ ansible_facts['kernel'] }} of {{ inventory_hostname }} takes no nftables table of the family inet:
-      {{ __firewall_there.stderr | trim }}. Install the distribution's full kernel and boot it, in a
+      The kernel {{ ansible_facts['kernel'] }} of {{ inventory_hostname }} cannot create an nftables inet table:
+      {{ __firewall_host.stderr | trim }}. Install the distribution's full kernel and boot it, in a
       container give it CAP_NET_ADMIN, or set ha_web_firewall: false.
     quiet: true
 
-- name: Load the ruleset, now and at every boot
+- name: Load the firewall ruleset, now and at boot
   lvs.ha_web.ensure:
     role: "{{ __firewall_role }}"
     steps: "{{ __firewall_steps.load }}"
 
-- name: Have it stay in the kernel, whatever others flush
+- name: Install ha-web-keep, which restores flushed kernel settings
   ansible.builtin.include_role:
     name: lvs.ha_web.packages
     tasks_from: keep

@@ -1,18 +1,27 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Stop on a host that is no part of the cluster
+- name: Check that the host belongs to the cluster
   ansible.builtin.assert:
     that: inventory_hostname in ha_web_topology.nodes
     fail_msg: >-
-      {{ inventory_hostname }} is neither in directors, web, storage or monitor nor a real server of a virtual service.
+      {{ inventory_hostname }} is neither in one of the cluster's groups ({{ tiers | join(', ') }})
+      nor a real server of a virtual service.
     quiet: true
+  vars:
+    tiers: "{{ ha_web_topology.tiers | map(attribute='group') | reject('match', 'ha_web_') }}"
 
-- name: Look at the host
-  ansible.builtin.import_tasks: there.yml
+- name: Gather the state of the firewall
+  ansible.builtin.import_tasks: gather.yml
 
-- name: Stop where the firewall is wrong, or would cut off Ansible
+- name: Compute the firewall ruleset
+  ansible.builtin.set_fact:
+    __firewall: "{{ lookup('lvs.ha_web.role', 'firewall', connection=lines[0], former=lines[1:] | join) }}"
+  vars:
+    lines: "{{ __firewall_host.stdout.split('\n', 1) }}"
+
+- name: Check that the firewall rules are valid and do not lock Ansible out
   ansible.builtin.assert:
-    that: __firewall_errors | length == 0
-    fail_msg: "{{ __firewall_errors }}"
+    that: not __firewall.errors
+    fail_msg: "{{ __firewall.errors }}"
     quiet: true

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Take the ruleset out of the kernel, now and at every boot
+- name: Remove the firewall ruleset and its unit
   lvs.ha_web.ensure:
     steps: "{{ __firewall_steps.load }}"
     present: false

@@ -27,18 +27,8 @@ __firewall_self: "{{ ha_web_topology.nodes[inventory_hostname] }}"
 __firewall_own:
   ip: "{{ __firewall_self.addresses | reject('search', ':') }}"
   ip6: "{{ __firewall_self.addresses | select('search', ':') }}"
-__firewall_wishes:
-  ssh_ports: "{{ firewall_ssh_ports }}"
-  ssh_from: "{{ firewall_ssh_from }}"
-  allow: "{{ firewall_allow }}"
-  raw: "{{ firewall_raw }}"
-__firewall_errors: "{{ __firewall_wishes
-  | lvs.ha_web.firewall_errors(__firewall_self.unstated, __firewall_there.stdout.split('\n') | first) }}"
-# Behind the line of the connection.
-__firewall_former: "{{ __firewall_there.stdout.split('\n', 1)[1:] | join }}"
-__firewall_ruleset: "{{ __firewall_wishes
-  | lvs.ha_web.firewall_ruleset(__firewall_self.openings, __firewall_former) }}"
-# Where this run has opened nothing, nobody knows what an earlier one has left open.
-__firewall_to_close: "{{ __firewall_there is undefined
-  or __firewall_ruleset
-  != __firewall_wishes | lvs.ha_web.firewall_ruleset(__firewall_self.openings, '') }}"
+# preflight.yml replaces it with a fact, whose ruleset keeps the host's former ports open.
+__firewall: "{{ lookup('lvs.ha_web.role', 'firewall') }}"
+__firewall_ruleset: "{{ __firewall.ruleset }}"
+# If this run has not read the host, an earlier run may have left ports open.
+__firewall_to_close: "{{ __firewall_host is undefined or __firewall.ruleset != __firewall.declared }}"

@@ -1,16 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Stop on a host that is no director
+- name: Check that the host is a director
   ansible.builtin.assert:
     that: inventory_hostname in groups['directors']
-    fail_msg: "{{ inventory_hostname }} is not in the group directors, which alone hand over."
+    fail_msg: "{{ inventory_hostname }} is not in the group directors. Apply this role to directors only."
     quiet: true
 
-- name: Stop where directors that serve would balance what another has sent to them
+- name: Check that handover is enabled if directors are also real servers
   ansible.builtin.assert:
     that: handover_enabled | bool or ha_web_topology.handover.serving | length == 0
     fail_msg: >-
-      {{ ha_web_topology.handover.serving | join(', ') }} balance and serve, which needs this role. Leave out
-      handover_enabled: false, or use hosts of their own.
+      {{ ha_web_topology.handover.serving | join(', ') }} are both directors and real servers, which needs this role.
+      Remove handover_enabled: false, or use separate hosts.
     quiet: true

@@ -25,14 +25,14 @@ __handover_peers: "{{ ha_web_topology.handover.peers[inventory_hostname] }}"
 
 __handover_stand_ins: "{{ ha_web_topology.handover.stand_ins }}"
 __handover_serves: "{{ inventory_hostname in ha_web_topology.handover.serving }}"
-# Addresses whose packets are this host's, though it may not have them.
+# Addresses whose packets are delivered locally, even if the host does not hold them.
 __handover_taken: "{{ __handover_offers | map(attribute='address') | unique + __handover_own_stand_ins }}"
 __handover_own_stand_ins: "{{ __handover_stand_ins.values() | list if __handover_serves else [] }}"
 # Its routes have a table of their own.
 __handover_table: 214
-# Its packets are told from clients' by this class of service, which nothing else sends to a VIP.
+# The DSCP that marks handed-over packets. Nothing else sends it to a VIP.
 __handover_dscp: 62
-# And by this one what a director has balanced and sends to another that serves.
+# The DSCP of packets that one director has balanced to another that is also a real server.
 __handover_balanced_dscp: 61
 
 __handover_folder: /etc/ha-web

@@ -3,19 +3,19 @@
 ---
 argument_specs:
   main:
-    short_description: Prepare a kernel for IPVS, and keep a static table in it
+    short_description: Prepare a kernel for IPVS, and manage static virtual services
     version_added: 0.1.0
     description:
-      - Loads the IPVS modules the declared services need, now and at every boot, sets the kernel's parameters and
-        installs ipvsadm to look at the table.
-      - On the directors of a topology, keepalived fills the table. With O(ipvsadm_manage), the role also keeps services
-        that nobody checks, with or without a topology, and restores them at boot.
-      - What keepalived manages on the host, by the topology or by any configuration of its own, is refused before
-        anything is changed.
+      - Loads the IPVS modules the declared services need, now and at every boot, sets the IPVS sysctls and
+        installs ipvsadm.
+      - On the directors of a topology, keepalived fills the table. With O(ipvsadm_manage), the role also manages static
+        services without health checks, with or without a topology, and restores them at boot.
+      - A static service that keepalived manages on the host, through the topology or any configuration file, is refused
+        before anything is changed.
     options:
       ipvsadm_manage:
         description:
-          - Whether the role makes the static services what is declared.
+          - Whether the role manages the static services.
           - When it turns false again, they are no longer restored at boot. The running table stays as it is.
         version_added: 0.2.0
         type: bool
@@ -30,7 +30,7 @@ argument_specs:
         default: []
       ipvsadm_scope:
         description:
-          - The VIPs and firewall marks that have no services but those declared, as the module's C(scope).
+          - The VIPs and firewall marks on which undeclared services are removed, as the module's C(scope).
           - Outside of it, a service that is no longer declared stays until the next boot.
         version_added: 0.2.0
         type: dict
@@ -38,12 +38,12 @@ argument_specs:
       ipvsadm_sync_daemons:
         description:
           - The daemons that synchronise connections with other directors, as the module's C(sync_daemons). An empty
-            list stops them. Not given, they are left alone.
+            list stops them. If unset, they are left alone.
         version_added: 0.2.0
         type: list
         elements: dict
       ipvsadm_timeouts:
-        description: The time-outs of connections, as the module's C(timeouts).
+        description: The connection timeouts, as the module's C(timeouts).
         version_added: 0.2.0
         type: dict
         default: {}
@@ -61,9 +61,9 @@ argument_specs:
         type: bool
         default: false
   uninstall:
-    short_description: Leave a node as the role found it
+    short_description: Uninstall the role and restore the node's previous state
     version_added: 0.3.0
     description:
-      - Kernel parameters get the values that were found, or the kernel's own, and static services leave the table.
+      - Sysctls get their previous values, or the kernel's defaults, and static services are removed from the table.
         Modules stay loaded until the next boot.
     options: {}

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Hold the static services against the kernel
+- name: Compare the static services with the IPVS table
   lvs.ha_web.ipvs:
     state: exact
     services: "{{ ipvsadm_services }}"
@@ -13,7 +13,7 @@
   changed_when: false
   when: ipvsadm_manage | bool
 
-- name: Hold the host against the role's steps
+- name: Audit IPVS
   lvs.ha_web.ensure:
     steps: "{{ __ipvsadm_steps.values() | flatten }}"
     audit:

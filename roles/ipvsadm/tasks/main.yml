@@ -1,21 +1,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Check what the role relies on
+- name: Run preflight checks
   ansible.builtin.import_tasks: preflight.yml
 
-- name: Install ipvsadm, and have the kernel's modules loaded at every boot
+- name: Install ipvsadm and load the IPVS modules at boot
   lvs.ha_web.ensure:
     role: "{{ __ipvsadm_role | lvs.ha_web.footprint(__ipvsadm_steps) }}"
     steps: "{{ __ipvsadm_steps.install }}"
 
-- name: Load them now
+- name: Load the missing IPVS modules
   ansible.builtin.command:
     argv: "{{ ['modprobe', '--all'] + __ipvsadm_unloaded.stdout_lines }}"
   changed_when: true
   when: __ipvsadm_unloaded.stdout_lines | length > 0
 
-- name: Make the static services what is declared
+- name: Apply the static IPVS services
   lvs.ha_web.ipvs:
     state: exact
     services: "{{ ipvsadm_services }}"
@@ -28,12 +28,12 @@
     - ipvsadm_manage | bool
     - not (ansible_check_mode and 'ip_vs' in __ipvsadm_unloaded.stdout_lines)
 
-- name: Set the kernel's parameters, and restore the static services at every boot
+- name: Set the IPVS sysctls and restore static services at boot
   lvs.ha_web.ensure:
     role: "{{ __ipvsadm_role }}"
     steps: "{{ __ipvsadm_steps.boot }}"
 
-- name: Have it stay in the kernel, whatever others flush
+- name: Install ha-web-keep, which restores flushed kernel settings
   ansible.builtin.include_role:
     name: lvs.ha_web.packages
     tasks_from: keep

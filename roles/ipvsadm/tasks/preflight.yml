@@ -1,14 +1,33 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Check the static table
-  ansible.builtin.include_tasks: check.yml
+- name: Read all keepalived configuration files
+  ansible.builtin.shell:
+    cmd: >-
+      test ! -d /etc/keepalived ||
+      find -L /etc/keepalived -name '*.conf' -type f -exec awk '{ print FILENAME ":" FNR ":" $0 }' {} +
+  register: __ipvsadm_keepalived
+  changed_when: false
+  check_mode: false
+  # They may hold passwords.
+  no_log: true
   when: ipvsadm_manage | bool
 
-- name: List the IPVS modules that are not loaded, and as errors those that cannot be
+- name: Compute the IPVS configuration
+  ansible.builtin.set_fact:
+    __ipvsadm: "{{ lookup('lvs.ha_web.role', 'ipvsadm', keepalived=__ipvsadm_keepalived.stdout | default('')) }}"
+
+- name: Check that the static services are valid and not managed by keepalived
+  ansible.builtin.assert:
+    that: not __ipvsadm.errors
+    fail_msg: "{{ __ipvsadm.errors }}"
+    quiet: true
+
+# Those that cannot be loaded go to stderr.
+- name: List the IPVS modules that are not loaded
   ansible.builtin.shell:
     cmd: |
-      for module in {{ __ipvsadm_modules | join(' ') }}; do
+      for module in {{ __ipvsadm.modules | join(' ') }}; do
         test ! -d /sys/module/$module || continue
         echo $module
         ! command -v modprobe >/dev/null || modprobe --dry-run $module 2>/dev/null || echo $module >&2
@@ -17,13 +36,13 @@
   changed_when: false
   check_mode: false
 
-- name: Stop where the kernel has no IPVS
+- name: Check that the kernel supports IPVS
   ansible.builtin.assert:
     that: __ipvsadm_unloaded.stderr_lines | length == 0
     fail_msg: >-
       The kernel {{ ansible_facts['kernel'] }} of {{ inventory_hostname }} cannot load
       {{ __ipvsadm_unloaded.stderr_lines | join(', ') }}.
-      On a machine of its own: install a kernel of the distribution, such as
+      On a physical or virtual machine: install a kernel of the distribution, such as
       linux-image-amd64 or linux-image-cloud-amd64, and boot it. In a container: load the modules on the host, or start
       the container privileged with /lib/modules mounted.
     quiet: true

@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Look for static services of this role
+- name: Look for the unit of the static IPVS services
   ansible.builtin.stat:
     path: "{{ __ipvsadm_unit_file }}"
   register: __ipvsadm_unit
 
-- name: Empty the static table
+- name: Remove the static IPVS services
   lvs.ha_web.ipvs:
     state: exact
     services: []
@@ -15,7 +15,7 @@
     timeouts: "{{ __ipvsadm_kernel_timeouts if ipvsadm_timeouts else omit }}"
   when: ipvsadm_manage | bool and __ipvsadm_unit.stat.exists
 
-- name: Leave the node as it was found
+- name: Uninstall ipvsadm and the IPVS settings
   ansible.builtin.include_role:
     name: lvs.ha_web.packages
     tasks_from: uninstall

@@ -8,45 +8,45 @@ argument_specs:
     description:
       - A host of the group C(storage), or one with O(nfs_exports), becomes a server; any other has O(nfs_mounts)
         mounted.
-      - What is shared stands in C(ha_web_shares), which the role P(lvs.ha_web.validate#role) describes. Without it
+      - Shares are declared in C(ha_web_shares), which the role P(lvs.ha_web.validate#role) describes. Without it
         and without the group C(storage) there is nothing to do.
-      - What is no longer declared is unmounted, and no longer exported. Files are never deleted.
+      - Shares that are no longer declared are unmounted and unexported. Files are never deleted.
       - A server delegates no files to its clients (C(fs.leases-enable) is 0), as their locks may be lost when it
         restarts.
     options: &options
       nfs_exports:
         description:
-          - The folders that the host exports, as the topology has them. To be stated only without a cluster.
-          - C(path) is what clients call C(directory), which is O(nfs_root) and C(path). C(clients) are addresses.
+          - The folders that the host exports, by default from the topology. Set it only without a cluster.
+          - Clients mount C(directory) as C(path), its path below O(nfs_root). C(clients) are addresses.
           - C(options) are those of exports(5).
         type: list
         elements: dict
         options:
-          name: {description: Its name., type: str, required: true}
+          name: {description: The share's name., type: str, required: true}
           path: {description: The path below O(nfs_root)., type: str, required: true}
           directory: {description: The folder., type: str, required: true}
           clients: {description: Addresses., type: list, elements: str, required: true}
           options: {description: Options of the export., type: list, elements: str, required: true}
-          owner: {description: Who owns the folder., type: str, required: true}
-          group: {description: Its group., type: str, required: true}
-          mode: {description: Its mode., type: str, required: true}
+          owner: {description: The folder's owner., type: str, required: true}
+          group: {description: The folder's group., type: str, required: true}
+          mode: {description: The folder's mode., type: str, required: true}
       nfs_mounts:
         description:
-          - What the host mounts, as the topology has it. To be stated only without a cluster.
-          - C(unit) is what C(systemd-escape --path --suffix=mount) says of C(path).
+          - The shares that the host mounts, by default from the topology. Set it only without a cluster.
+          - C(unit) is the output of C(systemd-escape --path --suffix=mount) for C(path).
           - C(options) are those of nfs(5), mount.glusterfs(8) or mount.ceph(8).
         type: list
         elements: dict
         options:
-          name: {description: Its name., type: str, required: true}
+          name: {description: The share's name., type: str, required: true}
           unit: {description: The name of the unit., type: str, required: true}
           server: {description: The server's address., type: str, required: true}
-          source: {description: The address and the path there., type: str, required: true}
-          path: {description: Where it is mounted., type: str, required: true}
+          source: {description: The server and its path., type: str, required: true}
+          path: {description: The mount point., type: str, required: true}
           options: {description: Options of the mount., type: list, elements: str, required: true}
           type: {description: As for mount(8); V(nfs4) by default., type: str, choices: [nfs4, nfs, glusterfs, ceph]}
-          further_servers: {description: Who stands in for the server., type: list, elements: str}
-          external: {description: Whether it is mounted on trial before it is deployed., type: bool}
+          further_servers: {description: Fallback servers., type: list, elements: str}
+          external: {description: Whether to test-mount the share before deployment., type: bool}
       nfs_secrets:
         description: The keys of shares on CephFS, by the names of the shares. Keep them in a vault.
         version_added: 0.4.0
@@ -59,28 +59,28 @@ argument_specs:
         type: bool
         default: true
       nfs_move_timeout:
-        description: Seconds that a move waits for programs that have a file open for writing. Then it is given up.
+        description: Seconds that a move waits for programs that have a file open for writing. Then it is aborted.
         version_added: 0.4.0
         type: int
         default: 30
       nfs_root:
-        description: The folder of a server that clients know as C(/). Of it only what is exported is seen.
+        description: The NFSv4 root, which clients see as C(/). Only exported folders are visible in it.
         type: str
         default: "{{ ha_web_storage_root | default('/srv/ha-web/exports') }}"
       nfs_threads:
-        description: How many calls the server works at once.
+        description: The number of nfsd threads.
         type: int
         default: 16
       nfs_lease_time:
         description:
-          - Seconds after which the server may take the locks of a client that is silent.
+          - Seconds after which the server may revoke the locks of an unresponsive client.
           - Clients renew them after two thirds of it.
         type: int
         default: 10
       nfs_grace_time:
         description:
-          - Seconds that a restarted server leaves to its clients to take their locks again, and gives none to others.
-            It ends earlier when all have come.
+          - Seconds that a restarted server gives its clients to reclaim their locks, during which it grants no new
+            ones. It ends earlier when all clients have reconnected.
           - Not less than O(nfs_lease_time).
         type: int
         default: 10
@@ -89,14 +89,14 @@ argument_specs:
         type: bool
         default: true
       nfs_check_timeout:
-        description: Seconds within which a share must answer the watcher, which asks every second.
+        description: Seconds within which a share must answer the watcher, which checks every second.
         type: int
         default: 2
       nfs_detach_after:
         description:
-          - Seconds without an answer after which a share is taken out of the file system until its server answers
-            again, so that whoever needs it fails at once and does not wait; V(0) never does.
-          - What waits for it then fails as well.
+          - Seconds without an answer after which a share is unmounted until its server answers again, so that
+            access fails at once instead of hanging. V(0) turns this off.
+          - Calls that are already waiting then fail as well.
           - A server whose host answers gets 15 seconds more, in which it may restart.
           - GlusterFS and CephFS get a minute more, in which another of their servers takes over.
         type: int
@@ -104,7 +104,7 @@ argument_specs:
       nfs_storage_counts:
         description:
           - Whether a web server without one of its shares is unhealthy, so that the directors send to others.
-          - When storage is lost for all web servers, so is then the site.
+          - The site is then down when all web servers lose their storage.
         type: bool
         default: false
   server:
@@ -118,8 +118,8 @@ argument_specs:
     description: As the entry point C(main) on a web server.
     options: *options
   uninstall:
-    short_description: Leave a node as the role found it
+    short_description: Uninstall the role and restore the node's previous state
     version_added: 0.3.0
     description:
-      - Shares are unmounted, exports end. What lies in a shared folder is never removed.
+      - Unmounts the shares and removes the exports. Files in a shared folder are never removed.
     options: {}

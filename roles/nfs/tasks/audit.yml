@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Look at the host
-  ansible.builtin.import_tasks: look.yml
+- name: Gather the state of NFS
+  ansible.builtin.import_tasks: gather.yml
 
-- name: Hold the host against the role's steps
+- name: Audit shared storage
   lvs.ha_web.ensure:
     steps: "{{ __nfs_declared_steps }}"
     audit: {mounts: "{{ nfs_mounts }}"}

@@ -3,10 +3,10 @@
 ---
 # On a storage host: a share with another path would be a new, empty folder.
 
-- name: Look at the host
-  ansible.builtin.import_tasks: look.yml
+- name: Gather the state of NFS
+  ansible.builtin.import_tasks: gather.yml
 
-- name: Compare the old and new folders of shares
+- name: Compare the old and new directories of shares
   ansible.builtin.shell:
     cmd: |
       old={{ (item.root ~ item.path) | quote }} new={{ directories[item.name] | quote }}
@@ -22,10 +22,10 @@
   vars:
     directories: "{{ nfs_exports | items2dict('name', 'directory') }}"
 
-- name: Stop where a share would leave its files behind
+- name: Refuse a new path that would leave a share's files behind
   ansible.builtin.fail:
     msg: >-
-      {{ left | join(' ') }} Nothing was changed. Copy them there first, or begin with an empty share:
+      {{ left | join(' ') }} Nothing was changed. Copy the files first, or start with an empty share:
       -e nfs_copy=false.
   when: left | length > 0
   vars:

@@ -1,14 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Look at the host
-  ansible.builtin.import_tasks: look.yml
+- name: Gather the state of NFS
+  ansible.builtin.import_tasks: gather.yml
 
-- name: Mount what is declared
+- name: Mount the declared shares
   ansible.builtin.include_tasks: mount.yml
   when: __nfs_mounts_any
 
-- name: Mount nothing any more
+- name: Unmount all shares and remove the storage watcher
   lvs.ha_web.ensure:
     # The watcher first, which would mount them again.
     steps: "{{ __nfs_steps.watcher + __nfs_steps.units + __nfs_steps.packages }}"

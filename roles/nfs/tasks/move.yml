@@ -3,16 +3,16 @@
 ---
 # All hosts take each step together: nobody writes to the new share while somebody can write to the old one.
 
-- name: Copy while the site goes on
+- name: Copy the shares while they are in use
   any_errors_fatal: true
   block:
-    - name: Stop where a web server would go on writing to the old share
+    - name: Check that all web servers of a moving share are in the play
       ansible.builtin.assert:
         that: __nfs_moves.absent | length == 0
         fail_msg: >-
-          {{ __nfs_tried.moving | join(', ') }} cannot move without {{ __nfs_moves.absent | join(', ') }}: what is
-          uploaded there would be lost. What is mounted stays. Run site on all web servers at once, or go on without
-          the files: -e nfs_copy=false.
+          {{ __nfs_tried.moving | join(', ') }} cannot move without {{ __nfs_moves.absent | join(', ') }}: files
+          uploaded there would be lost. The mounts are unchanged. Run site on all web servers at once, or continue
+          without the files: -e nfs_copy=false.
         quiet: true
 
     - name: Copy the files to the new share
@@ -23,60 +23,60 @@
       register: __nfs_copied
       when: __nfs_moves.copies | length > 0
 
-# A fact: the hosts of the play are others once one has failed.
-- name: Know which shares are being copied
+# A fact, because the play's hosts change when one fails.
+- name: Record which shares are being copied
   ansible.builtin.set_fact:
     __nfs_sealed: "{{ __nfs_client.mounts | selectattr('name', 'in', __nfs_moves.seals) }}"
 
-- name: Copy the rest while nobody writes
+- name: Finish the copy while the old shares are read-only
   when: __nfs_sealed | length > 0
   any_errors_fatal: true
   block:
-    - name: Keep the watcher from mounting the old share again
+    - name: Stop the storage watcher during the move
       ansible.builtin.systemd_service:
         name: ha-web-storage
         state: stopped
 
-    - name: Let nobody write any more
+    - name: Make the old shares read-only
       lvs.ha_web.shares:
         mounts: "{{ __nfs_sealed }}"
         state: sealed
         timeout: "{{ nfs_move_timeout }}"
 
-    - name: Copy what has changed meanwhile
+    - name: Copy the files that changed during the first copy
       lvs.ha_web.shares:
         mounts: "{{ __nfs_sealed | selectattr('name', 'in', __nfs_moves.copies) }}"
         secrets: "{{ nfs_secrets }}"
         state: complete
       when: __nfs_moves.copies | length > 0
   rescue:
-    - name: Watch the old share again
+    - name: Start the storage watcher again
       ansible.builtin.systemd_service:
         name: ha-web-storage
         state: started
 
-    - name: Write to it again
+    - name: Make the old shares writable again
       lvs.ha_web.shares:
         mounts: "{{ __nfs_sealed }}"
         state: switched
 
-    - name: Stop, as the move has failed
+    - name: Report the failed move
       ansible.builtin.fail:
-        msg: The move was given up, and the old share serves as before. Mend what stands above, and run site again.
+        msg: The move was aborted, and the old share is still in use. Fix the errors above, and run site again.
 
-- name: Write the unit of the new share
+- name: Write the mount units of the new shares
   lvs.ha_web.ensure:
     role: "{{ __nfs_role }}"
     steps: "{{ __nfs_steps.units }}"
     reload: false
   when: __nfs_sealed | length > 0
 
-- name: Mount it
+- name: Switch the mounts to the new shares
   lvs.ha_web.shares:
     mounts: "{{ __nfs_sealed }}"
     state: switched
   when: __nfs_sealed | length > 0
 
 # Version 3 may have gone with the old share.
-- name: Look at the host
-  ansible.builtin.import_tasks: look.yml
+- name: Gather the state of NFS
+  ansible.builtin.import_tasks: gather.yml

@@ -1,15 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# What others serve can be tried before anything else is deployed.
+# External shares can be tested before anything else is deployed.
 
-- name: Look at the host
-  ansible.builtin.import_tasks: look.yml
+- name: Gather the state of NFS
+  ansible.builtin.import_tasks: gather.yml
 
-- name: See what it lacks
-  ansible.builtin.import_tasks: needs.yml
+- name: Check the requirements of the shares
+  ansible.builtin.import_tasks: check_client.yml
 
-- name: Try the shares of others
-  ansible.builtin.import_tasks: try.yml
+- name: Test-mount external shares
+  ansible.builtin.import_tasks: test_mount.yml
   vars:
     __nfs_on_trial: "{{ __nfs_client.external }}"

@@ -1,15 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Look at the host
-  ansible.builtin.import_tasks: look.yml
+- name: Gather the state of NFS
+  ansible.builtin.import_tasks: gather.yml
 
-- name: Export what is declared
+- name: Export the declared shares
   ansible.builtin.include_tasks: export.yml
   when: nfs_exports | length > 0
 
-# What is shared stays where it is.
-- name: Export nothing any more
+# The shared files are kept.
+- name: Remove all NFS exports and stop the NFS server
   lvs.ha_web.ensure:
     steps: "{{ __nfs_steps.server }}"
     present: false

@@ -20,7 +20,7 @@ __nfs_steps:
         group: "{item[group]}"
         mode: "{item[mode]}"
       each: "{{ [{'owner': 'root', 'group': 'root', 'mode': '0755'}] | product(nfs_exports) | map('combine') }}"
-    # Nobody's locks or open files are lost by a restart: clients wait for seconds, and take their own again.
+    # A restart loses no locks or open files: clients wait for seconds, and reclaim them.
     - template: {src: nfs.conf.j2, dest: /etc/nfs.conf.d/ha-web.conf}
       restarts: nfs-server
     - template: {src: nfs-mountd.conf.j2, dest: /etc/systemd/system/nfs-mountd.service.d/ha-web.conf}
@@ -28,7 +28,7 @@ __nfs_steps:
     - template:
         src: exports.j2
         dest: "{{ __nfs_exports_file }}"
-        # exportfs cannot only look: it does the real thing, in a network and with files of its own.
+        # exportfs has no dry run, so it runs in its own mount and network namespaces.
         validate: >-
           unshare --mount --net sh -ec 'mount -t tmpfs none /var/lib/nfs; mount -t tmpfs none /etc/exports.d;
           cp "$0" /etc/exports.d/new.exports; exportfs -r' %s
@@ -56,7 +56,7 @@ __nfs_steps:
       each: "{{ __nfs_client.keyed }}"
       secret: true
       read_by: "{item[unit]}"
-    # Unmounted lazily: who has a file open may finish, and nobody new comes in.
+    # Unmounted lazily: open files stay usable, and no new ones can be opened.
     - systemd_service: {name: "{item}", state: started}
       each: "{{ __nfs_obsolete }}"
       present: false
@@ -94,29 +94,29 @@ __nfs_role:
 __nfs_node: "{{ ha_web_topology.nodes[inventory_hostname] | default({}) }}"
 __nfs_serves: "{{ nfs_exports | length > 0 or 'storage' in group_names }}"
 __nfs_mounts_any: "{{ nfs_mounts | length > 0 }}"
-__nfs_client: "{{ nfs_mounts | lvs.ha_web.nfs_client }}"
-__nfs_moves: "{{ hostvars | lvs.ha_web.nfs_moves(inventory_hostname, ansible_play_batch, nfs_mounts) }}"
+__nfs_client: "{{ lookup('lvs.ha_web.role', 'nfs') }}"
+__nfs_moves: "{{ lookup('lvs.ha_web.role', 'nfs', batch=ansible_play_batch).moves }}"
 # Versions 2 and 3 alone need them. A host that mounts something by version 3 keeps them.
 __nfs_version3: [rpcbind.socket, rpcbind.service, rpc-statd.service, rpc-statd-notify.service]
 __nfs_masked: "{{ __nfs_version3 if nfs_only_version4 and not __nfs_speaks_version3 else [] }}"
 __nfs_speaks_version3: "{{ 'nfs' in __nfs_client.types or __nfs_host.version3 | default(false) }}"
 
 __nfs_exports_file: /etc/exports.d/ha-web.exports
-# Clients of before that are declared no more: they may still serve. site.yml keeps them until they do not.
+# Clients that are no longer declared may still serve requests: site keeps them until they are drained.
 __nfs_leaving: "{{ __nfs_undeclared if __nfs_keeps_clients | default(false) else [] }}"
 __nfs_undeclared: "{{ __nfs_host.clients | reject('in', __nfs_clients) }}"
 __nfs_clients: "{{ nfs_exports | map(attribute='clients') | flatten }}"
-# So it keeps exports, whose files may have to be copied.
-__nfs_former: "{{ __nfs_host.exported | lvs.ha_web.nfs_former(nfs_exports, nfs_root) }}"
+# It also keeps former exports, whose files may have to be copied.
+__nfs_former: "{{ lookup('lvs.ha_web.role', 'nfs', exported=__nfs_host.exported).former }}"
 
 __nfs_programs: /usr/local/lib/ha-web
 __nfs_unhealthy: /run/ha-web/storage-unhealthy
 # For the node exporter, where there is the Graphic Monitor.
 __nfs_figures: /var/lib/prometheus/node-exporter/ha_web_storage.prom
 __nfs_shown: "{{ ha_web_topology.monitor.enabled | default(false) }}"
-# By this comment the role knows a mount unit for its own.
+# The role recognises its mount units by this comment.
 __nfs_mark: "# A share of the web cluster."
-# site.yml unmounts them when no web server needs them any more.
-__nfs_obsolete: "{{ __nfs_host.units | default([])
-  | lvs.ha_web.nfs_obsolete(nfs_mounts | map(attribute='unit'), __nfs_unmounts_later | default(false)) }}"
+# site unmounts them when no web server needs them any more.
+__nfs_obsolete: "{{ lookup('lvs.ha_web.role', 'nfs', units=__nfs_host.units | default([]),
+  unmount_later=__nfs_unmounts_later | default(false)).obsolete }}"
 __nfs_all_there: All shares are there

@@ -8,8 +8,8 @@ argument_specs:
     description:
       - With direct routing and tunnelling a packet reaches the real server still addressed to the VIP. The role puts
         the VIPs on the loopback and keeps them out of ARP, now and at every boot.
-      - It takes packets out of tunnels, and announces to clients what fits into them.
-      - With C(ha_web_nat_gateway) it sends the answers of NAT services, and nothing else, back through the director.
+      - It decapsulates tunnelled packets, and announces an MSS that fits the tunnel.
+      - With C(ha_web_nat_gateway) it routes the replies of NAT services, and nothing else, back through the director.
     options:
       realserver_interface:
         description:
@@ -19,39 +19,39 @@ argument_specs:
         default: "{{ ansible_facts | lvs.ha_web.interface_with(__realserver_self.address) }}"
       realserver_table:
         description:
-          - The first of the routing tables, and of the priorities of rules, that the role uses. It is that of tunnels;
-            each NAT gateway has one of those that follow.
+          - The first routing table and rule priority that the role uses. Tunnels use this one, and each NAT gateway
+            one of the following.
         version_added: 0.2.0
         type: int
         default: 1100
       realserver_direct:
         description:
-          - Addresses and networks that speak to NAT's real servers without a VIP, and are answered without a detour
-            over the director. The directors themselves always are.
+          - Addresses and networks that connect to NAT real servers without a VIP. Replies to them bypass the
+            director, as replies to the directors' own addresses always do.
         version_added: 0.2.0
         type: list
         elements: str
         default: []
   release:
-    short_description: Let go of what is no longer declared
+    short_description: Remove undeclared VIPs, tunnels and NAT routes
     version_added: 0.1.0
     description:
-      - Removes the VIPs, the ends of tunnels and the routing of answers that an earlier run of the role has set and
-        that the host no longer serves.
+      - Removes the VIPs, tunnels and NAT routes that an earlier run has set up for services that the host no longer
+        serves.
       - To be run after the directors, which must have stopped sending.
     options: {}
   retire:
-    short_description: Take all that the role has done back from a host that has left
+    short_description: Clean up a former real server
     version_added: 0.2.0
     description:
-      - Lets go of VIPs, tunnels and routing, and removes units, programs and the file of sysctls. ARP is again as the
-        host's other files say, or the kernel's default.
+      - Removes VIPs, tunnels, routes, units, scripts and the sysctl file. The ARP sysctls return to the values of the
+        host's other files, or to the kernel's defaults.
       - Needs no topology. To be run after the directors, which must have stopped sending.
     options: {}
   uninstall:
-    short_description: Leave a node as the role found it
+    short_description: Uninstall the role and restore the node's previous state
     version_added: 0.3.0
     description:
-      - VIPs, tunnels and routing go, with their units, and ARP is as it was found. To be run when no director sends
-        to the host any more.
+      - Removes VIPs, tunnels and routes with their units, and restores the ARP sysctls. To be run when no director
+        sends to the host any more.
     options: {}

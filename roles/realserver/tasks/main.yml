@@ -1,15 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Check what the role relies on
+- name: Run preflight checks
   ansible.builtin.import_tasks: preflight.yml
 
-- name: Hold the VIPs, and put in force what NAT and tunnels need
+- name: Configure loopback VIPs, ARP, NAT routes and tunnels
   lvs.ha_web.ensure:
     role: "{{ __realserver_role }}"
     steps: "{{ __realserver_steps }}"
 
-- name: Have it stay in the kernel, whatever others flush
+- name: Install ha-web-keep, which restores flushed kernel settings
   ansible.builtin.include_role:
     name: lvs.ha_web.packages
     tasks_from: keep

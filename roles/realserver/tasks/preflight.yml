@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Stop on a host that serves nothing
+- name: Check that the host is a real server
   ansible.builtin.assert:
     that: inventory_hostname in ha_web_topology.nodes
     fail_msg: "{{ inventory_hostname }} is neither in the group web nor a real server of a virtual service."
     quiet: true
 
-- name: See that NAT gateways are neighbours
+- name: Check the NAT gateways
   ansible.builtin.include_tasks: gateways.yml
   when: __realserver_own_gateways | length > 0

@@ -7,7 +7,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.filter.firewall_ruleset import firewall_ruleset
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._firewall import firewall_ruleset
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.model import Topology
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 

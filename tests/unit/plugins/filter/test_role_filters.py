@@ -7,16 +7,12 @@ from __future__ import annotations
 from base64 import b64encode
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.filter import exporter, ipvsadm, keepalived, monitor, realserver
-from ansible_collections.lvs.ha_web.plugins.filter.namesakes import namesakes
-from ansible_collections.lvs.ha_web.plugins.modules import nfs_info
+from ansible_collections.lvs.ha_web.plugins.filter import exporter, keepalived, monitor
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from unit.support.certificates import KEY_TEXT, certificate
-from unit.support.topology_inventories import VIP, long, service, short
+from unit.support.topology_inventories import VIP, short
 
 SHORT = build(short(ha_web_vrid=51)).as_dict()
-NAT = build(long(service(forwarding="nat"), ha_web_nat_gateway="192.0.2.1")).as_dict()
-TUNNEL = build(long(service(forwarding="tun"))).as_dict()
 
 
 @pytest.mark.parametrize(("host", "preempt", "own"), [("lvs1", True, [VIP]), ("lvs1", False, []), ("lvs2", True, [])])
@@ -62,41 +58,9 @@ def test_hosts_by_address_and_by_host_name():
     hosts = {"a": {"ansible_host": "192.0.2.1"}, "b": {"ha_web_address": "192.0.2.2"}, "192.0.2.3": {}}
     leaving = [{"destinations": [{"address": "192.0.2.2"}, {"address": "192.0.2.3"}]}]
     assert keepalived.hosts_of(leaving, hosts, {"web": ["a", "192.0.2.3"], "retired": ["b"]}) == ["192.0.2.3", "b"]
-    same = {"ansible_facts": {"nodename": "debian"}}
-    assert namesakes({"a": same, "b": same, "off": {}}, "a", ["a", "b", "off"]) == ["b"]
-
-
-def test_modules_of_the_kernel():
-    services = [{}, {"scheduler": "wlc"}, {"scheduler": "rr", "persistence_engine": "sip"}]
-    assert ipvsadm.ipvs_modules(services) == ["ip_vs", "ip_vs_wlc", "ip_vs_rr", "ip_vs_pe_sip"]
-
-
-def test_only_nat_makes_a_director_a_router():
-    host = {"static": False, "interface": "bond0.7"}
-    assert ipvsadm.ipvs_forwarding(SHORT["virtual_services"], host) == {}
-    assert ipvsadm.ipvs_forwarding([], {"static": True}) == {"net.ipv4.ip_forward": 1}
-    assert ipvsadm.ipvs_forwarding(NAT["virtual_services"], host) == {
-        "net.ipv4.ip_forward": 1,
-        "net.ipv4.conf.all.send_redirects": 0,
-        "net.ipv4.conf.bond0/7.send_redirects": 0,
-    }
-
-
-@pytest.mark.parametrize(
-    ("topology", "unit", "headers"),
-    [
-        (SHORT, f"vip@{VIP}", 40),
-        (NAT, "nat@1101_192.0.2.21_6_443_192.0.2.1", 40),
-        (TUNNEL, f"tunnel@tunl0_{VIP}_0", 60),
-    ],
-)
-def test_units_of_a_real_server(topology, unit, headers):
-    needs = realserver.realserver_needs(topology["nodes"]["web1"], topology, "1100")
-    assert (needs["units"][-1], needs["headers"]["ipv4"]) == (f"ha-web-{unit}.service", headers)
 
 
 def test_parameters_by_interface_and_family():
-    assert realserver.realserver_arp("bond0.7")["net.ipv4.conf.bond0/7.arp_ignore"] == 1
     assert monitor.nonlocal_bind(["2001:db8::1"]) == {"net.ipv6.ip_nonlocal_bind": 1}
 
 
@@ -131,29 +95,3 @@ def test_peers_see_no_key_and_trust_no_authority():
     assert "PRIVATE KEY" in key["content"] and shown == {"file": "certificate.pem", "content": own}
     hosts = [slurped(own + certificate("authority.example.org")), {"item": "off"}]
     assert monitor.monitor_trusted(hosts) == [{"file": "lvs1.pem", "content": own}]
-
-
-@pytest.mark.parametrize(
-    ("fstab", "version3"), [("s:/a /a nfs rw,nfsvers=3 0 0", True), ("#s:/a /a nfs vers=3", False)]
-)
-def test_what_a_host_has_of_nfs(tmp_path, fstab, version3):
-    export = "# a, /etc/systemd/system\n/systemd/system \\\n    192.0.2.21(rw) \\\n    2001:db8::1(rw)"
-    files = {
-        "fstab": fstab,
-        "exports": "# /example\n\n /theirs *(ro)\n",
-        "exports.d/own.exports": f"{export}\n\n# gone, /etc/gone\n/gone \\\n    192.0.2.21(rw)\n",
-        "systemd/system/a.mount": "# ours\nWhat=s:/a\n",
-        "systemd/system/b.mount": "",
-    }
-    for name, text in files.items():
-        (tmp_path / "etc" / name).parent.mkdir(parents=True, exist_ok=True)
-        (tmp_path / "etc" / name).write_text(text)
-    assert nfs_info.read(tmp_path, tmp_path / "etc/exports.d/own.exports", "# ours") == {
-        "version3": version3,
-        "exports": True,
-        "clients": ["192.0.2.21", "2001:db8::1"],
-        "foreign": ["/theirs *(ro)"],
-        "units": ["a.mount"],
-        "sources": ["s:/a"],
-        "exported": [{"name": "a", "root": "/etc", "path": "/systemd/system", "text": export}],
-    }

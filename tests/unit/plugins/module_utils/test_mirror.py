@@ -123,7 +123,7 @@ def test_mark_belongs_to_one_move(shares, meanwhile, source, named):
 
 def test_bare_mark_on_an_empty_share(shares):
     sh(f"touch new/{mirror.MARK}")
-    with pytest.raises(ShareError, match="no unfinished copy of nas:/old"):
+    with pytest.raises(ShareError, match="no longer an unfinished copy of nas:/old"):
         mirror.mirror(*shares, OLD, last=True)
     move(*shares)
     assert sh(f"cd new; {LIST}") == sh(f"cd old; {LIST}")

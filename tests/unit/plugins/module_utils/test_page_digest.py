@@ -18,9 +18,9 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._page_digest import (
     Reader,
     Server,
     agree,
+    error_report,
     read_page,
     request,
-    told,
 )
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from hypothesis import given
@@ -158,7 +158,7 @@ def test_agreement(heard: dict[str, list[Heard]], digest: str) -> None:
             {"web1": [ONE, TWO], "web2": [ONE, ONE]},
             True,
             "1 error in the pages that checks compare; nothing was changed.\n"
-            "  web port 80, check 0, URL 1 (/static): web1 shows another page each time.\n"
+            "  web port 80, check 0, URL 1 (/static): web1 returns a different page each time.\n"
             "      Check it by status or regex, or choose a page that stays the same.",
         ),
         (
@@ -167,14 +167,14 @@ def test_agreement(heard: dict[str, list[Heard]], digest: str) -> None:
             "1 error in the pages that checks compare; nothing was changed.\n"
             "  web port 80, check 0, URL 1 (/static): no server shows the page:"
             " web1 refuses; web2 answers with the status 404.\n"
-            "      Deploy the web servers first, and let the page be there on one of them.",
+            "      Deploy the web servers first, with the page on at least one of them.",
         ),
     ],
 )
 def test_no_agreement(heard: dict[str, list[Heard]], shown: bool, words: str) -> None:
     outcome = agree(PAGE, heard)
     assert outcome.problem
-    assert (outcome.digest, outcome.shown, told([outcome.problem])) == ("", shown, words)
+    assert (outcome.digest, outcome.shown, error_report([outcome.problem])) == ("", shown, words)
 
 
 def pages(**changes: Any) -> list[Page]:

@@ -136,8 +136,8 @@ def test_pair() -> None:
 def test_what_is_left_is_told() -> None:
     text = "include /etc/keepalived/more.conf\n$VIP=192.0.2.100\n" + SERVICES["a group"].replace(CHECKED, "")
     left = adopt({"lvs1": text}, ADDRESSES).left
-    assert "lvs1, line 1: include /etc/keepalived/more.conf depends on what stands elsewhere" in left
-    assert "real_server 192.0.2.21 8000 has no health check, and gets one of its port" in left
+    assert "lvs1, line 1: include /etc/keepalived/more.conf depends on an include or a parameter" in left
+    assert "real_server 192.0.2.21 8000 has no health check, and gets a check of its port" in left
 
 
 LDIRECTORD = """
@@ -171,7 +171,7 @@ def test_each_host_of_a_mail_check_is_a_check() -> None:
 
 def test_group_of_no_routers() -> None:
     found = adopt({"lvs1": ROUTER + "vrrp_sync_group VG1 {\n VI_1\n }" + SERVICES["an address"]}, ADDRESSES)
-    assert found.left == ["vrrp_sync_group VG1 has no routers in a group { }, and is none to keepalived"]
+    assert found.left == ["vrrp_sync_group VG1 has no routers in a group { }, so keepalived ignores it"]
 
 
 def test_ldirectord() -> None:

@@ -8,8 +8,7 @@ import ipaddress
 from typing import Any
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.filter.firewall_errors import firewall_errors
-from ansible_collections.lvs.ha_web.plugins.filter.firewall_ruleset import firewall_ruleset
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._firewall import firewall_errors, firewall_ruleset
 from hypothesis import given
 from hypothesis import strategies as st
 from unit.support.firewall_nft import NOTHING
@@ -41,7 +40,7 @@ def test_nothing_is_wrong(wishes: dict[str, Any]) -> None:
 @pytest.mark.parametrize(
     ("wishes", "problem", "remedy"),
     [
-        ({"ssh_ports": []}, "firewall_ssh_ports: no ports.", "Write the ports that sshd listens at: [22]."),
+        ({"ssh_ports": []}, "firewall_ssh_ports: no ports.", "Write the ports that sshd listens on: [22]."),
         ({"ssh_ports": 22}, "firewall_ssh_ports: 22 is not a list of ports.", "Write [443] or [443, 8000-8010]."),
         (
             {"ssh_ports": [0]},
@@ -101,10 +100,10 @@ def test_nothing_is_wrong(wishes: dict[str, Any]) -> None:
             'firewall_allow[0]: interface "eth 0" is not the name of an interface.',
             "Write its name as the kernel does: eth0.",
         ),
-        ({"raw": "drop"}, "firewall_raw: not a list of lines.", "Write a list of strings, one rule of nft each."),
-        ({"raw": ["a\nb"]}, "firewall_raw: not a list of lines.", "Write a list of strings, one rule of nft each."),
-        ({"raw": ["}"]}, 'firewall_raw: the braces of "}" do not pair.', "Close in each line what it opens."),
-        ({"raw": ["} {"]}, 'firewall_raw: the braces of "} {" do not pair.', "Close in each line what it opens."),
+        ({"raw": "drop"}, "firewall_raw: not a list of lines.", "Write a list of strings, one nft rule each."),
+        ({"raw": ["a\nb"]}, "firewall_raw: not a list of lines.", "Write a list of strings, one nft rule each."),
+        ({"raw": ["}"]}, 'firewall_raw: the braces of "}" do not pair.', "Close each brace in the same line."),
+        ({"raw": ["} {"]}, 'firewall_raw: the braces of "} {" do not pair.', "Close each brace in the same line."),
     ],
 )
 def test_wrong(wishes: dict[str, Any], problem: str, remedy: str) -> None:
@@ -142,7 +141,7 @@ def test_connection_of_ansible_stays(wishes: dict[str, Any]) -> None:
 def test_connection_of_ansible_would_be_cut(wishes: dict[str, Any]) -> None:
     assert firewall_errors({**NOTHING, **wishes}, connection=CAME) == report(
         (
-            "firewall_ssh_from: Ansible came over ssh from 198.51.100.7 to port 22, which would be closed.",
+            "firewall_ssh_from: Ansible is connected over SSH from 198.51.100.7 to port 22, which would be blocked.",
             "Add the address to firewall_ssh_from, and the port to firewall_ssh_ports: [22].",
         )
     )
@@ -157,7 +156,7 @@ def test_what_cannot_be_derived_must_be_stated() -> None:
     missing = ["the ports of marked, a service of a firewall mark"]
     assert firewall_errors(NOTHING, missing) == report(
         (
-            "firewall_allow: nobody declares the ports of marked, a service of a firewall mark.",
+            "firewall_allow: no rule covers the ports of marked, a service of a firewall mark.",
             f"Open what it needs, on this host: firewall_allow: [{EXAMPLE}].",
         )
     )

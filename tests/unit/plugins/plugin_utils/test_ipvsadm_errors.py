@@ -7,12 +7,12 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.filter.ipvsadm_errors import ipvsadm_errors
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._ipvsadm import ipvsadm_errors
 
 VIP = "192.0.2.100"
 FILE = "/etc/keepalived/keepalived.conf"
 HERE_OR_THERE = "Remove it here, or there: a service has one owner."
-NARROW = "Narrow it to addresses and firewall marks of which keepalived has none."
+NARROW = "Narrow it to addresses and firewall marks that keepalived does not use."
 WRITE_OUT = "Write out address and port, in a file *.conf of /etc/keepalived."
 
 
@@ -137,7 +137,7 @@ def test_topology_has_the_service_and_is_the_place_to_remove_it() -> None:
 )
 def test_scope_holds_what_keepalived_has(scope: dict[str, Any], configuration: str, text: str) -> None:
     assert ipvsadm_errors({"scope": scope}, listing(configuration)) == errors(
-        (f'ipvsadm_scope: holds "{text}", which keepalived manages ({FILE}:1).', NARROW)
+        (f'ipvsadm_scope: includes "{text}", which keepalived manages ({FILE}:1).', NARROW)
     )
 
 
@@ -147,14 +147,14 @@ def test_scope_holds_a_part_of_a_range() -> None:
     )
     words = "virtual_server group web: 192.0.2.90-99 80"
     assert ipvsadm_errors({"scope": {"addresses": ["192.0.2.96/28"]}}, configuration) == errors(
-        (f'ipvsadm_scope: holds "{words}", which keepalived manages ({FILE}:2).', NARROW)
+        (f'ipvsadm_scope: includes "{words}", which keepalived manages ({FILE}:2).', NARROW)
     )
 
 
 def test_scope_holds_a_service_of_the_topology() -> None:
     assert ipvsadm_errors({"scope": {"addresses": [VIP]}}, "", topology(port=443)) == errors(
         (
-            f'ipvsadm_scope: holds "{VIP}:443/tcp", which keepalived manages (ha_web_virtual_services, web).',
+            f'ipvsadm_scope: includes "{VIP}:443/tcp", which keepalived manages (ha_web_virtual_services, web).',
             NARROW,
         )
     )
@@ -177,7 +177,7 @@ def test_scope_holds_a_service_of_the_topology() -> None:
 def test_configuration_that_does_not_tell_is_refused(text: str) -> None:
     configuration = listing(f"$VIP=192.0.2.7\n{text} {{\n}}")
     assert ipvsadm_errors({"services": [service()]}, configuration) == errors(
-        (f'{FILE}:2: "{text}" does not tell by itself what keepalived manages.', WRITE_OUT)
+        (f'{FILE}:2: "{text}" does not show which service keepalived manages.', WRITE_OUT)
     )
 
 
@@ -237,3 +237,9 @@ def test_each_file_begins_anew() -> None:
         listing("global_defs {") + "\n" + listing(f"virtual_server {VIP} 80 {{ protocol TCP", "/etc/keepalived/a.conf")
     )
     assert "(/etc/keepalived/a.conf:1)" in ipvsadm_errors({"services": [service()]}, configuration)
+
+
+def test_firewall_mark_of_the_topology() -> None:
+    marked = [{**topology("", 0, "")[0], "fwmark": 7}]
+    assert not ipvsadm_errors({"services": [mark(8)]}, "", marked)
+    assert "keepalived manages it (ha_web_virtual_services, web)" in ipvsadm_errors({"services": [mark(7)]}, "", marked)

@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.filter.nfs import nfs_obsolete
 from ansible_collections.lvs.ha_web.plugins.filter.transition import ports_in_transition, sites_in_transition
 from ansible_collections.lvs.ha_web.plugins.module_utils._deployed_servers import deployed
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
@@ -84,10 +83,3 @@ def test_only_redirects_to_a_port_that_is_awaited_wait():
     ]
     changed = sites_in_transition(sites, {"awaited": [8443], "former": []})
     assert [site.get("redirect") for site in changed] == [False, None, "https://example.org", None]
-
-
-def test_old_shares_stay_mounted_unless_they_are_in_the_way():
-    units = ["srv-a.mount", "srv-b.mount", "srv-c-d.mount", "srv-e.mount"]
-    declared = ["srv-a-b.mount", "srv-c.mount", "srv-e.mount"]
-    assert nfs_obsolete(units, declared, later=True) == ["srv-a.mount", "srv-c-d.mount"]
-    assert nfs_obsolete(units, declared, later=False) == units[:3]

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import jinja2
 import pytest
-from ansible_collections.lvs.ha_web.plugins.filter.nfs import nfs_client, nfs_former, nfs_moves
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._nfs import client
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from unit.support.topology_inventories import report_of, short
 
@@ -49,7 +49,7 @@ def web1(share):
     ],
 )
 def test_unit(share, source, kind, options, port):
-    (mount,) = nfs_client([asdict(one) for one in web1(share).mounts])["external"]
+    (mount,) = client([asdict(one) for one in web1(share).mounts])["external"]
     text = jinja2.Template(UNIT.read_text()).render(item=mount)
     assert f"What={source}\nWhere=/srv/ha-web/www\nType={kind}\nOptions={options},nofail,_netdev\n" in text
     assert mount["port"] == port
@@ -89,24 +89,3 @@ def test_one_error(share, words):
     said = report_of(short(storage={"store1": "192.0.2.31"}, ha_web_shares=[share]))
     assert words in said and len(said.splitlines()) == 3
     assert "hush" not in said
-
-
-def test_parts_in_a_move():
-    def part(host, *present):
-        return {key: names for key, names in nfs_moves(hosts, host, present, mounts).items() if names}
-
-    mounts = [{"name": "www", "source": "new:/"}]
-    new = {"group_names": ["web"], "ha_web_topology": {"shares": [{"name": "www", "clients": ["a", "b", "c"]}]}}
-    old = {**new, "__nfs_tried": {"moving": ["www"]}}
-    hosts = {"a": new, "b": {**old, "__nfs_copied": {"moving": ["www"]}}, "c": old}
-    assert [part(host, *hosts) for host in hosts] == [{}, {"copies": ["www"], "seals": ["www"]}, {"seals": ["www"]}]
-    assert part("c", "c")["absent"] == ["a", "b"]
-    # It has switched in a run that was cut short: a copy would overwrite what it has written since.
-    hosts["a"] = {**new, "__nfs_host": {"sources": ["new:/"]}}
-    assert part("b", *hosts) == {}
-
-
-def test_exports_stay_unless_a_new_one_takes_name_path_or_root():
-    exported = [{"name": name, "path": f"/{name}", "root": "/data"} for name in "abc"]
-    assert nfs_former(exported, [{"name": "a", "path": "/b"}], "/data") == exported[2:]
-    assert nfs_former(exported, [], "/other") == []

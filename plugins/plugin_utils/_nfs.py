@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The small computations of the role nfs."""
+"""The role nfs: what a client needs, which exports and mounts go, and a host's part in the move of a share."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
+
+from ._role import Role
 
 _KEYS = "/etc/ha-web-storage"
 # By type: the package of its client, and the port of its servers.
@@ -16,12 +17,33 @@ _TYPES = {
     "glusterfs": ("glusterfs-client", 24007),
     "ceph": ("ceph-common", 6789),
 }
-# Whom these packages leave behind.
+# The users that these packages leave behind.
 _USERS = {"glusterfs": "gluster", "ceph": "ceph"}
 _CEPH_V2_PORT = 3300
 
 
-def nfs_client(mounts: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+def configure(
+    role: Role,
+    *,
+    exported: Sequence[Mapping[str, str]] = (),
+    units: Sequence[str] = (),
+    unmount_later: bool = False,
+    batch: Sequence[str] = (),
+    play_hosts: Sequence[str] = (),
+) -> dict[str, Any]:
+    """``exported`` and ``units`` are results of nfs_info; ``batch`` and ``play_hosts`` are hosts of the play."""
+    mounts = role["mounts"] or []
+    return {
+        "errors": "",
+        **client(mounts),
+        "former": former_exports(exported, role["exports"], role["root"]) if exported else [],
+        "obsolete": obsolete_units(units, [one["unit"] for one in mounts], unmount_later),
+        "moves": moves(role.hostvars, role.host, batch, mounts) if batch else {},
+        "same_name": same_name(role.hostvars, role.host, play_hosts) if play_hosts else [],
+    }
+
+
+def client(mounts: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
     whole = [_whole(mount) for mount in mounts]
     types = sorted({one["type"] for one in whole})
     return {
@@ -53,15 +75,18 @@ def _whole(mount: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def nfs_former(
+def former_exports(
     exported: Sequence[Mapping[str, str]], declared: Sequence[Mapping[str, Any]], root: str
 ) -> list[Mapping[str, str]]:
+    """Return the exports that are no longer declared, and can stay for a while."""
     # Exports of one name have one fsid, and cannot stand side by side.
     taken = {one[key] for one in declared for key in ("name", "path")}
     return [one for one in exported if one["root"] == root and not {one["name"], one["path"]} & taken]
 
 
-def nfs_obsolete(units: Sequence[str], declared: Sequence[str], later: bool) -> list[str]:
+def obsolete_units(units: Sequence[str], declared: Sequence[str], later: bool) -> list[str]:
+    """Return the mount units to remove now: with ``later`` only those that are in the way of a declared one."""
+
     def nested(one: str, other: str) -> bool:
         return one.startswith(f"{other.removesuffix('.mount')}-")
 
@@ -69,13 +94,21 @@ def nfs_obsolete(units: Sequence[str], declared: Sequence[str], later: bool) -> 
     return [unit for unit in gone if not later or any(nested(unit, one) or nested(one, unit) for one in declared)]
 
 
-def nfs_moves(
+def same_name(hostvars: Mapping[str, Any], host: str, hosts: Sequence[str]) -> list[str]:
+    """Return the other hosts that have this host's host name."""
+    names = {one: hostvars[one].get("ansible_facts", {}).get("nodename") for one in hosts}
+    return [one for one in hosts if one != host and names[one] == names[host]]
+
+
+def moves(
     hostvars: Mapping[str, Any], host: str, present: Sequence[str], mounts: Sequence[Mapping[str, Any]]
 ) -> dict[str, list[str]]:
+    """Return the shares that the host ``copies`` and ``seals``, and their web servers that are ``absent``."""
+
     def said(one: str, result: str, key: str = "moving") -> list[str]:
         return list(hostvars[one].get(result, {}).get(key, ()))
 
-    # Where somebody works on the new share already, an earlier run has copied, and was cut short.
+    # If a host already uses the new share, an interrupted run has finished the copy.
     in_use = {source for one in present for source in said(one, "__nfs_host", "sources")}
     settled = {mount["name"] for mount in mounts if mount["source"] in in_use}
     moving = [name for name in said(host, "__nfs_tried") if name not in settled]
@@ -87,8 +120,3 @@ def nfs_moves(
         "copies": [name for name in moving if copier[name] == host],
         "seals": [name for name in moving if name in said(copier[name], "__nfs_copied")],
     }
-
-
-class FilterModule:
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        return {one.__name__: one for one in (nfs_client, nfs_former, nfs_moves, nfs_obsolete)}

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 from ansible.errors import AnsibleFilterError
-from ansible_collections.lvs.ha_web.plugins.filter.interface_with import interface_with
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._interfaces import interface_with
 
 FACTS: dict[str, Any] = {
     "interfaces": ["lo", "eth0", "eth0_0", "br-lan", "br-lan_web", "eth1"],

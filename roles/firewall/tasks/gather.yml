@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# Whoever still sends to what is no longer declared must be told first: what was open stays so until tasks_from close.
-# sudo forgets the variable of ssh; the processes before it have it still. Without nft there is nobody to ask yet.
-- name: See how Ansible came, what was open, and whether the kernel takes a table of both families
+# Ports that were open stay open until tasks_from close: directors may still send to them.
+# sudo drops SSH_CONNECTION, but its parent processes have it. Without nft the kernel cannot be tested yet.
+- name: Read the SSH connection, the current ruleset and the kernel's nftables support
   ansible.builtin.shell:
     cmd: |
       process=$$
@@ -15,7 +15,7 @@
       echo "$found"
       test ! -e {{ __firewall_file }} || cat {{ __firewall_file }} || exit
       ! command -v nft >/dev/null || nft --check add table inet ha_web
-  register: __firewall_there
+  register: __firewall_host
   changed_when: false
   failed_when: false
   check_mode: false
