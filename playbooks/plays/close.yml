@@ -4,10 +4,6 @@
 - name: Clean up web servers
   hosts: "{{ ['web'] | select('in', groups) }}"
   gather_facts: false
-  vars:
-    transition: "{{ ha_web_topology.groups.directors | map('extract', hostvars)
-      | map(attribute='ha_web_balanced.services', default=[]) | flatten
-      | lvs.ha_web.ports_in_transition(ha_web_topology.virtual_services, ha_web_topology.nodes[inventory_hostname]) }}"
   tasks:
     - name: Renew the claim on the cluster
       ansible.builtin.import_tasks: ../tasks/claim.yml
@@ -18,7 +14,7 @@
         file: ../tasks/finish_ports.yml
         apply: {tags: [nginx]}
       tags: [nginx]
-      when: (transition.awaited + transition.former) | length > 0
+      when: __nginx_transition_pending | default(false)
 
     - name: Remove applications' obsolete files and links
       ansible.builtin.import_role:

@@ -12,9 +12,7 @@
     __web_in_turn: "{{ 'nginx' in packages_installed and ha_web_reload_in_turn | default(true) | bool }}"
     __application_closes_later: true
     # Until the directors have changed, nginx keeps the ports that they send to, and redirects to no others.
-    __nginx_transition: "{{ ha_web_topology.groups.directors | map('extract', hostvars)
-      | map(attribute='ha_web_balanced.services', default=[]) | flatten
-      | lvs.ha_web.ports_in_transition(ha_web_topology.virtual_services, ha_web_topology.nodes[inventory_hostname]) }}"
+    __nginx_in_transition: true
   pre_tasks:
     - name: Mount shares
       ansible.builtin.import_role:

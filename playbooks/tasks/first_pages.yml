@@ -8,8 +8,7 @@
     url: http://127.0.0.1:{{ apache_port | default(8080) }}/
     headers: {Host: "{{ item }}", X-Forwarded-Proto: https}
     follow_redirects: none
-  loop: "{{ nginx_sites | default([{}]) | lvs.ha_web.with_applications('sites', ha_web_applications | default([]))
-    | map(attribute='server_names', default=['localhost']) | map('first') }}"
+  loop: "{{ lookup('lvs.ha_web.role', 'nginx').host_names }}"
   register: ha_web_first_pages
   # Whatever the application says: that is for others to judge.
   failed_when: false

@@ -5,10 +5,12 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Any
 
 from ansible.plugins.action import ActionBase
 
+from ..plugin_utils._ansible_private import task_variables
 from ..plugin_utils._roles import GROUPS, refusals
 
 
@@ -21,12 +23,10 @@ class ActionModule(ActionBase):
         """Look at each host's variables as its tasks will: hostvars lacks those of the play."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         self.validate_argument_spec({})
-        run, manager = task_vars or {}, self._task.get_variable_manager()
+        run = task_vars or {}
         tags, skipped = set(run["ansible_run_tags"]), set(run["ansible_skip_tags"])
         roles = [role for role in GROUPS if tags & {role, "all", "validate"} and not skipped & {role, "validate"}]
 
-        def variables(name: str) -> Any:
-            return manager.get_vars(self._task.get_play(), manager._inventory.get_host(name), self._task)
-
+        variables = partial(task_variables, self._task)
         words = refusals(run["ansible_play_hosts"], variables, self._loader, roles) if roles else ""
         return {**result, "changed": False, **({"failed": True, "msg": words} if words else {})}

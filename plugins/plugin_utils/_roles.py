@@ -22,7 +22,6 @@ from ansible.template import Templar, trust_as_template
 from ..module_utils._problems import report
 from ._fields import Entry, Problems
 from ._inventory import plain, untemplated
-from ._nginx.sites import tls_ports
 from ._role import ROLES, Role, UnavailableError, role_file, specifications
 from ._topology.declared.fields import names
 from ._topology.declared.routers import PREEMPT_DELAYS
@@ -178,33 +177,6 @@ def _form(option: Mapping[str, Any]) -> str:
 _Value = Callable[[str], Any]
 
 
-def _nginx(problems: Problems, value: _Value, topology: Mapping[str, Any], host: str) -> None:
-    listeners = value("__nginx_listeners")
-    if listeners == []:
-        problems.add(
-            "group web",
-            "no HTTP service names its hosts, so nginx would have no port.",
-            "Name them in real_servers of one, or add one: {name: web}. If they are no web servers, give their group "
-            "another name, and write that in real_servers.",
-        )
-    checked = {
-        (service["name"], check["type"], check["port"] or server["port"])
-        for service in topology["virtual_services"]
-        for server in service["real_servers"]
-        if server["name"] == host
-        for check in server["checks"] or service["checks"]
-    }
-    for name, kind, port in sorted(checked):
-        if kind == "https" and any(one.get("port") == port for one in listeners or ()):
-            sites = value("__nginx_wishes.sites")
-            if sites and port not in tls_ports(sites):
-                problems.add(
-                    "nginx_sites",
-                    f"none speaks TLS at port {port}, where the service {name} checks by HTTPS.",
-                    f"Give one tls: {{certificate: ..., key: ..., ports: [{port}]}}.",
-                )
-
-
 def _php(problems: Problems, value: _Value, topology: Mapping[str, Any], host: str) -> None:
     if value("__php_store") != "shared":
         return
@@ -240,4 +212,4 @@ def _handover(problems: Problems, value: _Value, topology: Mapping[str, Any], ho
 
 
 # What a role finds in another way than by its __ROLE_errors, or only its daemon.
-_MORE = {"nginx": _nginx, "php": _php, "keepalived": _keepalived, "handover": _handover}
+_MORE = {"php": _php, "keepalived": _keepalived, "handover": _handover}

@@ -17,8 +17,8 @@ from .hosts import LOOPBACK, OWN_PORTS, VirtualHost, endpoint, mpm, obsolete, oc
 
 # What the module htaccess_info is given: not env and the like, which may hold secrets.
 _SEARCHED = (
-    *("name", "document_root", "aliases", "allow_override", "access", "access_only", "no_php", "php_socket"),
-    "root_scripts_only",
+    *("name", "document_root", "php_socket", "no_php", "allow_override", "aliases", "access", "root_scripts_only"),
+    "access_only",
 )
 
 

@@ -10,15 +10,17 @@ from typing import Any
 
 from ...module_utils._problems import Problem
 from .._fields import CORRECT, PORTS, Entry, Problems, mappings, quote
+from .._inventory import plain
+from .._role import role_file
 from . import fields
 from .model import Declaration, Listener
 from .pools import AddressOf, read_pools
 from .sites import EXPIRES, read_sites
 
-# The role's variables without nginx_, and what they are where a caller of the filter leaves them out.
+# The role's variables without nginx_, and their values where a caller of the filters leaves them out.
 DEFAULTS: dict[str, Any] = {
-    "sites": [{"name": "default"}],
-    "pools": [],
+    **{name.removeprefix("nginx_"): plain(value) for name, value in role_file("nginx", "defaults/main").items()},
+    # In the role, these follow from other variables.
     "apache_port": 8080,
     "apache_tls_port": 0,
     "apache_health_port": 0,
@@ -26,48 +28,13 @@ DEFAULTS: dict[str, Any] = {
     "apache_files": [],
     "apache_aliases": {},
     "shares": [],
-    # Internal: the folders that applications write to on this host, and the directors' checks of it over TLS.
-    "local_folders": [],
-    "tls_checks": [],
-    # Seconds that PHP has for a request.
+    "listeners": [],
     "request_time": 60,
     "document_root": "/var/www/html",
     "client_max_body_size": "8m",
-    "listeners": [],
-    "extra_ports": [],
-    "trusted_proxies": [],
-    "real_ip_header": "X-Forwarded-For",
-    "headers": {
-        "X-Content-Type-Options": "nosniff",
-        "X-Frame-Options": "SAMEORIGIN",
-        "Referrer-Policy": "strict-origin-when-cross-origin",
-    },
-    "expires": {},
-    "client_timeouts": {"header": "10s", "body": "30s", "send": "30s", "keepalive": "65s"},
-    "tls_protocols": ["TLSv1.2", "TLSv1.3"],
-    "tls_ciphers": [
-        "ECDHE-ECDSA-AES128-GCM-SHA256",
-        "ECDHE-RSA-AES128-GCM-SHA256",
-        "ECDHE-ECDSA-AES256-GCM-SHA384",
-        "ECDHE-RSA-AES256-GCM-SHA384",
-        "ECDHE-ECDSA-CHACHA20-POLY1305",
-        "ECDHE-RSA-CHACHA20-POLY1305",
-    ],
-    "tls_reject_unknown": False,
-    "resolvers": [],
-    "http2": True,
-    "served_by": True,
-    "gzip": True,
-    "gzip_static": False,
-    "etag": True,
-    "open_file_cache": "off",
-    "status_listen": "127.0.0.1:8089",
-    "log_format": "text",
-    "error_log_level": "error",
-    "health_pool": "apache_health",
-    "unhealthy_files": ["/run/ha-web/unhealthy", "/run/ha-web/storage-unhealthy"],
-    "cache_size": "512m",
-    "raw": [],
+    # Internal: the folders that applications write to on this host, and the directors' HTTPS checks of it.
+    "local_folders": [],
+    "tls_checks": [],
 }
 PROTOCOLS = ("TLSv1.2", "TLSv1.3")
 LEVELS = ("error", "warn", "notice", "info", "crit", "debug")
@@ -96,7 +63,7 @@ def read(given: Mapping[str, Any], address_of: AddressOf) -> tuple[Declaration, 
         ),
         "log_format": role.pick("log_format", values["log_format"], ("text", "json")),
         "error_log_level": role.pick("error_log_level", values["error_log_level"], LEVELS),
-        "real_ip_header": role.match("real_ip_header", fields.HEADER, "a header", CORRECT, "X-Forwarded-For"),
+        "real_ip_header": role.match("real_ip_header", fields.HEADER, "a header", CORRECT, DEFAULTS["real_ip_header"]),
         "health_pool": values["health_pool"] or "",
         "unhealthy_files": role.words("unhealthy_files", fields.PATH, "a path", "Write an absolute path."),
         "apache_files": role.words("apache_files", fields.PATH, "the path of a URL", "Write /private, or / for all."),
@@ -105,7 +72,7 @@ def read(given: Mapping[str, Any], address_of: AddressOf) -> tuple[Declaration, 
         "shares": role.words("shares", fields.PATH, "a path", "Write an absolute path."),
         "local_folders": role.items("local_folders"),
         "tls_checks": role.items("tls_checks"),
-        "cache_size": fields.size(role, "cache_size", "512m"),
+        "cache_size": fields.size(role, "cache_size", DEFAULTS["cache_size"]),
         "resolvers": role.addresses("resolvers"),
         "raw": fields.raw(problems, "nginx_raw", values["raw"]),
         **{

@@ -70,7 +70,7 @@ argument_specs:
         and the setting that closes them. It also names links to folders in which PHP can write scripts that would run.
     options: {}
   uninstall:
-    short_description: Leave a node as the role found it
+    short_description: Uninstall Apache and restore the previous state
     version_added: 0.3.0
     description:
       - apache2.conf and the service come back as they were found; virtual hosts of others were never touched.

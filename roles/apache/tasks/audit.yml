@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Hold the host against the role's steps
+- name: Audit Apache
   lvs.ha_web.ensure:
     steps: "{{ __apache_steps }}"
     audit:

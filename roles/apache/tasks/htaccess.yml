@@ -6,5 +6,5 @@
   lvs.ha_web.htaccess_info:
     virtual_hosts: "{{ __apache.searched }}"
     writable: "{{ __apache.writable }}"
-    nginx_files: "{{ nginx_apache_files | default(omit) if __apache_own_nginx_files else omit }}"
+    nginx_files: "{{ nginx_apache_files | default(omit) }}"
   register: __apache_htaccess

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Check what the role relies on
+- name: Run Apache's preflight checks
   ansible.builtin.import_tasks: preflight.yml
 
 - name: Install, configure and run Apache

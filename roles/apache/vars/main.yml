@@ -30,5 +30,3 @@ __apache_trusted: "{{ ['127.0.0.1', '::1'] + apache_trusted_proxies }}"
 
 # For the other entry points. preflight.yml replaces it with a fact, so that a run computes it once.
 __apache: "{{ lookup('lvs.ha_web.role', 'apache') }}"
-# Where the play has the role nginx, the variable may be its default, which follows access and allow_override.
-__apache_own_nginx_files: "{{ __nginx_role is undefined or 'nginx_apache_files' in hostvars[inventory_hostname] }}"

@@ -230,7 +230,7 @@ argument_specs:
         version_added: 0.2.0
         default: []
   uninstall:
-    short_description: Leave a node as the role found it
+    short_description: Uninstall nginx and restore the previous state
     version_added: 0.3.0
     description:
       - nginx.conf, what was in C(/etc/nginx/tls), and the service come back as they were found; document roots stay.

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Check what the role relies on
+- name: Run nginx's preflight checks
   ansible.builtin.import_tasks: preflight.yml
 
 - name: Install, configure and run nginx
@@ -10,3 +10,8 @@
     steps: "{{ __nginx_steps }}"
     reload: "{{ not __reload_later | default(false) }}"
   register: __nginx_done
+
+# site applies the role again after the directors have changed.
+- name: Record whether nginx's ports are in transition
+  ansible.builtin.set_fact:
+    __nginx_transition_pending: "{{ __nginx.transition_pending }}"

@@ -1,21 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Stop on a host that serves nothing
+- name: Prepare nginx's configuration
+  ansible.builtin.import_tasks: prepare.yml
+
+- name: Check that nginx has a port to listen on
   ansible.builtin.assert:
-    that: ha_web_topology is not defined or __nginx_listeners | length > 0
+    that: ha_web_topology is not defined or __nginx.listeners | length > 0
     fail_msg: "{{ inventory_hostname }} is not a real server of any TCP service: nginx would have no port to listen on."
     quiet: true
 
-- name: Stop where nginx could not serve what is declared
-  ansible.builtin.fail:
-    msg: "{{ __nginx_errors }}"
-  when: __nginx_errors | length > 0
-
-- name: Look at what is there
-  ansible.builtin.import_tasks: look.yml
-
-- name: Stop where one is missing
+- name: Check that remote certificates exist
   ansible.builtin.assert:
     that: __nginx_missing | length == 0
     fail_msg: >-

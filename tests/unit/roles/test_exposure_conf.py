@@ -51,7 +51,7 @@ def application(name: str, **keys: Any) -> dict[str, Any]:
 def checked_over_tls(host: str = "") -> dict[str, Any]:
     check = {"type": "https", "port": 0, "virtual_host": "", "urls": [{"virtual_host": ""}]}
     server = {"name": "web1", "port": 443, "checks": [], "virtual_host": ""}
-    return {"virtual_services": [{"real_servers": [server], "checks": [check], "virtual_host": host}]}
+    return {"virtual_services": [{"name": "web", "real_servers": [server], "checks": [check], "virtual_host": host}]}
 
 
 SHOP = {"public": "public", "front_controller": "/index.php", "shared": ["storage"], "local": ["public/cache", "var"]}

@@ -48,20 +48,10 @@ def test_lines_are_indented_by_their_braces(name: str) -> None:
     assert depth == 0
 
 
-def test_role_and_filters_have_the_same_defaults() -> None:
-    role = yaml.safe_load((ROLE / "defaults/main.yml").read_text())
-    for name, value in role.items():
-        if "{{" not in str(value):
-            assert declaration.DEFAULTS[name.removeprefix("nginx_")] == value
-    assert {f"nginx_{key}" for key in declaration.DEFAULTS} == {
-        *role,
-        "nginx_listeners",
-        "nginx_shares",
-        "nginx_local_folders",
-        "nginx_tls_checks",
-        "nginx_request_time",
-        "nginx_apache_aliases",
-    }
+def test_filters_have_a_plain_default_for_every_variable() -> None:
+    options = yaml.safe_load((ROLE / "meta/argument_specs.yml").read_text())["argument_specs"]["main"]["options"]
+    assert set(options) <= {f"nginx_{key}" for key in declaration.DEFAULTS}
+    assert "{{" not in str(declaration.DEFAULTS)
 
 
 def test_http2_is_told_as_the_version_knows_it() -> None:

@@ -32,18 +32,17 @@ def _templar(role: str, variables: dict[str, Any]) -> Templar:
 
 
 def files(variables: dict[str, Any]) -> dict[str, str]:
-    variables = {**variables, "inventory_hostname": "web1", "hostvars": {"web1": variables}}
+    variables = {**variables, "inventory_hostname": "web1", "hostvars": {"web1": variables}, "nginx_served_by": False}
     apache, nginx = _templar("apache", variables), _templar("nginx", variables)
-    errors = nginx.evaluate_expression(trust_as_template("__nginx_wishes | lvs.ha_web.nginx_errors({})"))
-    if errors:
-        return {"errors": errors}
+    made = nginx.evaluate_expression(trust_as_template("lookup('lvs.ha_web.role', 'nginx', http2_by_listen=true)"))
+    if made["errors"]:
+        return {"errors": made["errors"]}
     [search] = DataLoader().load_from_file(str(REPO / "roles/apache/tasks/htaccess.yml"), trusted_as_template=True)
-    lines = "(__nginx_wishes | lvs.ha_web.nginx_configuration({}, '', true)).lines"
     return {
         "apache2.conf": apache.template(
             trust_as_template((REPO / "roles/apache/templates/apache2.conf.j2").read_text()), escape_backslashes=False
         ),
-        "nginx.conf": "\n".join(nginx.evaluate_expression(trust_as_template(lines))) + "\n",
+        "nginx.conf": "\n".join(made["lines"]) + "\n",
         "search.json": json.dumps(apache.template(search["lvs.ha_web.htaccess_info"]), indent=1) + "\n",
     }
 

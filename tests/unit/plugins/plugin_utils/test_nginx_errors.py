@@ -30,7 +30,7 @@ ACTIONS = "pool, root, alias, return, redirect"
 
 
 def report(*problems: tuple[str, str]) -> str:
-    lines = [f"{len(problems)} error{'s'[: len(problems) != 1]} in what nginx shall serve; nothing was changed."]
+    lines = [f"{len(problems)} error{'s'[: len(problems) != 1]} in the settings of nginx; nothing was changed."]
     for problem, remedy in problems:
         lines += [f"  {problem}", f"      {remedy}"]
     return "\n".join(lines)
@@ -433,7 +433,7 @@ def test_vault_is_named(tmp_path: Path) -> None:
 
 def test_all_is_told_at_once() -> None:
     sites = [site(pol="x", routes=[{"path": "x"}], tls={"certificate": certificate(), "key": KEY_TEXT})]
-    assert nginx_errors({"sites": sites, "pools": [1], "expires": 1}).startswith("7 errors in what nginx shall serve")
+    assert nginx_errors({"sites": sites, "pools": [1], "expires": 1}).startswith("7 errors in the settings of nginx")
 
 
 JSON = st.recursive(
@@ -487,7 +487,7 @@ ROUTES = st.fixed_dictionaries(
 )
 def test_whatever_is_written_is_refused_in_words_or_becomes_lines(values: dict[str, Any]) -> None:
     if words := nginx_errors(values, HOSTS):
-        assert words.splitlines()[0].endswith("in what nginx shall serve; nothing was changed.")
+        assert words.splitlines()[0].endswith("in the settings of nginx; nothing was changed.")
         return
     for server in nginx_configuration(values, HOSTS)["servers"]:
         for line in [*server["lines"], *(line for one in server["locations"] for line in one["lines"])]:

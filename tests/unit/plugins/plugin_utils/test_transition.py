@@ -5,8 +5,11 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.filter.transition import ports_in_transition, sites_in_transition
 from ansible_collections.lvs.ha_web.plugins.module_utils._deployed_servers import deployed
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._nginx.transition import (
+    ports_in_transition,
+    sites_in_transition,
+)
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from unit.support.keepalived_conf import render
 from unit.support.topology_inventories import VIP, long, service

@@ -1,24 +1,23 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What nginx must do between its own change and that of the directors. Each filter has its page beside this file."""
+"""The ports that nginx must serve between its own change and that of the directors."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..plugin_utils._fields import Problems
-from ..plugin_utils._inventory import plain
-from ..plugin_utils._keepalived.pool import sent_ports, web_ports
-from ..plugin_utils._nginx.sites import read_sites
+from .._fields import Problems
+from .._keepalived.pool import sent_ports, web_ports
+from .sites import read_sites
 
 Entries = Sequence[Mapping[str, Any]]
 
 
 def ports_in_transition(table: Entries, virtual_services: Entries, node: Mapping[str, Any]) -> dict[str, list[Any]]:
-    table, heard = plain(table), {one["port"] for one in node["listeners"]}
-    former = {old: new for old, new in web_ports(table, plain(virtual_services), node["addresses"]) if old not in heard}
+    """``awaited``: new ports that no director sends to yet. ``former``: old ports still in use, with successors."""
+    heard = {one["port"] for one in node["listeners"]}
+    former = {old: new for old, new in web_ports(table, virtual_services, node["addresses"]) if old not in heard}
     sent = sent_ports(table)
     return {
         "awaited": sorted(heard - sent - set(former.values())) if sent else [],
@@ -27,9 +26,10 @@ def ports_in_transition(table: Entries, virtual_services: Entries, node: Mapping
 
 
 def sites_in_transition(sites: Any, transition: Mapping[str, Any]) -> Any:
+    """Add the former ports, and hold back redirects to awaited ones."""
     if not any(transition.values()) or not isinstance(sites, list):
         return sites
-    return [_in_transition(site, transition["awaited"], transition["former"]) for site in plain(sites)]
+    return [_in_transition(site, transition["awaited"], transition["former"]) for site in sites]
 
 
 def _in_transition(given: Any, awaited: Sequence[int], former: Entries) -> Any:
@@ -48,8 +48,3 @@ def _in_transition(given: Any, awaited: Sequence[int], former: Entries) -> Any:
         if given.get("redirect") in (None, True, "https") and set(site.tls.ports) & set(awaited):
             changed["redirect"] = False
     return changed
-
-
-class FilterModule:
-    def filters(self) -> dict[str, Callable[..., Any]]:
-        return {one.__name__: one for one in (ports_in_transition, sites_in_transition)}

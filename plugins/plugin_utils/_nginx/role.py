@@ -1,0 +1,161 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""The role's one call, and its public filters."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from ansible.errors import AnsibleFilterError
+
+from ...module_utils._problems import report
+from .. import _certificates
+from .._application import derived
+from .._certificates import Pair
+from .._fields import Problems
+from .._inventory import inventory, plain
+from .._role import Role
+from . import declaration, rules
+from .configuration import build
+from .layout import lines
+from .model import Declaration
+from .sites import tls_ports
+from .transition import ports_in_transition, sites_in_transition
+
+Values = Mapping[str, Any]
+
+
+def configure(
+    role: Role, apache_has_tls: bool = False, http2_by_listen: bool = False, in_transition: bool = False
+) -> dict[str, Any]:
+    """``in_transition``: the directors have not changed yet, so keep the ports that they still send to."""
+    values = _values(role)
+    has_tls = any("tls" in site for site in _mappings(values["sites"]))
+    if not (apache_has_tls and (has_tls or values["trusted_proxies"])):
+        values["apache_tls_port"] = 0
+    pending = in_transition and _apply_transition(role, values)
+    declared, pairs, errors = _read(values, role.hostvars)
+    return {
+        "errors": errors,
+        "listeners": values["listeners"],
+        "host_names": [(site.server_names or ["localhost"])[0] for site in declared.sites],
+        "transition_pending": pending,
+        "certificates": _files(pairs),
+        **({} if errors else _configuration(declared, pairs, role.host, http2_by_listen)),
+    }
+
+
+def check_cluster(role: Role, problems: Problems) -> None:
+    listeners = _listeners(role)
+    if listeners == []:
+        problems.add(
+            "group web",
+            "no HTTP service names its hosts, so nginx would have no port.",
+            "Name them in real_servers of one, or add one: {name: web}. If they are not web servers, give their group "
+            "another name, and write that in real_servers.",
+        )
+    ports = {one.get("port") for one in _mappings(listeners)}
+    for name, port in sorted({(name, port) for name, port, _host in _tls_checks(role) if port in ports}):
+        sites = derived.sites(role["sites"], role.applications)
+        if sites and port not in tls_ports(sites):
+            problems.add(
+                "nginx_sites",
+                f"no site has TLS on port {port}, where the service {name} checks by HTTPS.",
+                f"Give one tls: {{certificate: ..., key: ..., ports: [{port}]}}.",
+            )
+
+
+def nginx_errors(values: Values, hostvars: Values | None = None) -> str:
+    return _read(plain(values), hostvars or {})[2]
+
+
+def nginx_certificates(values: Values, hostvars: Values | None = None) -> list[dict[str, str]]:
+    return _files(_read_valid(values, hostvars)[1])
+
+
+def nginx_configuration(
+    values: Values, hostvars: Values | None = None, served_by: str = "", http2_by_listen: bool = False
+) -> dict[str, Any]:
+    return _configuration(*_read_valid(values, hostvars), served_by, bool(http2_by_listen))
+
+
+def _values(role: Role) -> dict[str, Any]:
+    """The role's variables, and what follows from the topology, the applications and Apache's virtual hosts."""
+    values, apache = {**declaration.DEFAULTS, **role}, role.other("apache")
+    hosts = _mappings(derived.virtual_hosts(apache["virtual_hosts"], role.applications))
+    if any(host.get("allow_override", apache["allow_override"]) != "None" for host in hosts):
+        protected = ["/"]
+    else:
+        protected = [rule["path"] for host in hosts for rule in _mappings(host.get("access")) if "path" in rule]
+    aliases = _mappings([host.get("aliases") for host in hosts])
+    shares = role.get("shares", [one["path"] for one in role.node.get("mounts", [])])
+    return values | {
+        "sites": derived.sites(values["sites"], role.applications),
+        "listeners": _listeners(role),
+        "tls_checks": [{"port": port, "host": host} for _name, port, host in _tls_checks(role)],
+        "request_time": role.variable("ha_web_request_time"),
+        "apache_files": role.get("apache_files", protected),
+        "apache_aliases": {url: folder for one in aliases for url, folder in one.items()},
+        "shares": derived.stored(shares, role.applications) if isinstance(shares, list) else shares,
+        "local_folders": derived.local([], role.applications),
+    }
+
+
+def _mappings(value: Any) -> list[dict[str, Any]]:
+    """The mappings of a list that is not validated yet."""
+    return [one for one in value if isinstance(one, dict)] if isinstance(value, list) else []
+
+
+def _listeners(role: Role) -> Any:
+    return role.get("listeners", role.node.get("listeners", []))
+
+
+def _tls_checks(role: Role) -> Iterator[tuple[str, int, str]]:
+    """Service, port and host name of each HTTPS health check of this host."""
+    for service in role.topology.get("virtual_services", ()):
+        for server in service["real_servers"]:
+            checks = server["checks"] or service["checks"] if server["name"] == role.host else ()
+            for check, url in ((one, url) for one in checks if one["type"] == "https" for url in one["urls"]):
+                names = (one["virtual_host"] for one in (url, check, server, service))
+                yield service["name"], check["port"] or server["port"], next(filter(None, names), "")
+
+
+def _apply_transition(role: Role, values: dict[str, Any]) -> bool:
+    """Change ``values`` to suit the directors' present tables. Return whether these differ from the inventory."""
+    directors = role.topology["groups"]["directors"]
+    tables = [plain(role.hostvars[name].get("ha_web_balanced", {})).get("services", []) for name in directors]
+    services = plain(role.topology["virtual_services"])
+    transition = ports_in_transition([one for table in tables for one in table], services, role.node)
+    values["sites"] = sites_in_transition(values["sites"], transition)
+    if transition["former"]:
+        values["extra_ports"] = [*(values["extra_ports"] or ()), *(one["port"] for one in transition["former"])]
+    return any(transition.values())
+
+
+def _read(values: Values, hostvars: Values) -> tuple[Declaration, list[Pair], str]:
+    known = inventory(hostvars, {})
+    declared, problems = declaration.read(values, lambda host: str(known.address(host)) if host in hostvars else "")
+    pairs, of_certificates = _certificates.read(declared.sites)
+    problems = [*(problems or rules.validate(declared)), *of_certificates]
+    return declared, pairs, report(problems, "the settings of nginx", "nothing was changed") if problems else ""
+
+
+def _read_valid(values: Values, hostvars: Values | None) -> tuple[Declaration, list[Pair]]:
+    declared, pairs, errors = _read(plain(values), hostvars or {})
+    if errors:
+        raise AnsibleFilterError(errors)
+    return declared, pairs
+
+
+def _files(pairs: Sequence[Pair]) -> list[dict[str, str]]:
+    return [{"path": pair.path, "content": pair.content} for pair in pairs]
+
+
+def _configuration(declared: Declaration, pairs: Sequence[Pair], host: str, http2_by_listen: bool) -> dict[str, Any]:
+    files = {pair.site: (pair.path, pair.path) for pair in pairs}
+    for site in declared.sites:
+        if site.tls and site.tls.remote:
+            files[site.name] = site.tls.certificate, site.tls.key
+    parts = build(declared, files, host if declared.values["served_by"] else "", http2_by_listen)
+    return {**parts, "lines": lines(declared, parts)}
