@@ -2,20 +2,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What the roles would refuse."""
+"""Validate the role variables. The action plugin does the work."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: declared
-short_description: Fail where a role would refuse the variables of a host
+short_description: Validate the role variables of all hosts
 version_added: 0.4.0
 author:
   - The lvs.ha_web authors (@lvs)
 description:
   - Checks the variables of all hosts of the play, for the roles that the playbook C(site) gives them. It contacts no
     host. Run it once, after the role P(lvs.ha_web.validate#role).
-  - Each error is told once, with the hosts that have it.
+  - Each error is reported once, with the hosts that have it.
 notes:
   - Roles that C(--tags) or C(--skip-tags) leave out are not checked.
   - Values that need facts are left to the roles.
@@ -25,7 +25,7 @@ extends_documentation_fragment:
 """
 
 EXAMPLES = r"""
-- name: Stop where a role would refuse what is declared
+- name: Validate the role variables
   lvs.ha_web.declared:
   run_once: true
 """

@@ -32,7 +32,7 @@ options:
     type: list
     elements: str
   seconds:
-    description: When the search is cut short.
+    description: Time limit of the search.
     type: float
     default: 10
 extends_documentation_fragment:
@@ -41,7 +41,7 @@ extends_documentation_fragment:
 """
 
 EXAMPLES = r"""
-- name: Look for .htaccess files that have no effect
+- name: Find .htaccess files that have no effect
   lvs.ha_web.htaccess_info:
     virtual_hosts: "{{ ({'virtual_hosts': [{'name': 'site'}]} | lvs.ha_web.apache_configuration).virtual_hosts }}"
 """

@@ -94,12 +94,12 @@ def _joined(certificate: str, key: str, names: Sequence[str], now: datetime) -> 
         chain = []
     if not chain:
         raise _UnusableError(
-            "certificate is not a certificate in PEM.", "Write that of the server, then those above it."
+            "certificate is not a certificate in PEM.", "Write the server's certificate, then the intermediates."
         )
     try:
         private = serialization.load_pem_private_key(key.encode(), None)
     except TypeError as error:
-        raise _UnusableError("key is encrypted.", "Decrypt it: nobody types a password when nginx starts.") from error
+        raise _UnusableError("key is encrypted.", "Decrypt it: nginx cannot ask for a password at start.") from error
     except Exception as error:
         raise _UnusableError(
             "key is not a private key in PEM.", "Write the key that the certificate is for."
@@ -114,7 +114,7 @@ def _content(what: str, value: str) -> str:
         found = Path(value).read_text(encoding="ascii")
     except OSError as error:
         raise _UnusableError(
-            f"{what} {value} cannot be read: {error.strerror}.", "Correct the path, which is one on the controller."
+            f"{what} {value} cannot be read: {error.strerror}.", "Correct the path. The file must be on the controller."
         ) from error
     except UnicodeDecodeError as error:
         raise _UnusableError(f"{what} {value} is not in PEM.", "Convert it: openssl x509 or openssl pkey.") from error
@@ -139,13 +139,13 @@ def _against(
     if now >= ends:
         yield f"certificate has expired on {ends:%Y-%m-%d}.", "Renew it."
     elif now < begins:
-        yield f"certificate is not valid before {begins:%Y-%m-%d}.", "Look at the clock of the controller, or wait."
+        yield f"certificate is not valid before {begins:%Y-%m-%d}.", "Check the controller's clock, or wait."
     covered = _names(leaf)
     missing = [name for name in names if not name.startswith("~") and not _covers(covered, name)]
     if missing:
         yield (
             f"certificate does not cover {', '.join(missing)}; it is for {', '.join(covered) or 'no name'}.",
-            "Take one that does, or write a site of its own for the name.",
+            "Use one that does, or give the name a site of its own.",
         )
 
 

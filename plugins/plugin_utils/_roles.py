@@ -146,9 +146,9 @@ class _Host:
                     remedy = "Define what it refers to, or write the value itself."
                     problems.add(name, f"its template fails: {never[0]}.", remedy)
                 elif isinstance(error, AnsibleTemplateSyntaxError):
-                    problems.add(name, "its template is no Jinja.", "Look at its braces, quotes and names of filters.")
+                    problems.add(name, "its template is not valid Jinja.", "Check its braces, quotes and filter names.")
                 elif "undecryptable" in error.message:
-                    problems.add(name, "cannot be decrypted.", "Give the password of its vault: --ask-vault-pass.")
+                    problems.add(name, "cannot be decrypted.", "Give the vault password: --ask-vault-pass.")
                 elif "lookup plugin" in error.message:
                     problems.add(name, error.message, "Files are looked for on the controller: write an absolute path.")
                 continue

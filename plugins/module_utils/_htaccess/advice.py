@@ -90,7 +90,7 @@ class Site:
         urls = urls[:_MOST]
         if remedy == UNFINISHED:
             return (
-                f"the search for .htaccess files was cut short below {paths}: the folders are too many, or their "
+                f"the search for .htaccess files was cut short below {paths}: there are too many folders, or their "
                 "storage does not answer. Files that deny access there may have no effect."
             )
         if remedy == "no_php":

@@ -184,7 +184,7 @@ def _pools(value: Any) -> dict[str, dict[str, Any]] | None:
 
 def _same(entry: Entry, host: VirtualHost, other: VirtualHost) -> None:
     if host.name and host.name == other.name:
-        entry.problem("a virtual host of this name stands above.", "Give each a name of its own.")
+        entry.problem("an earlier virtual host has this name.", "Give each a name of its own.")
     if host.port == other.port and host.address != other.address and _overlap(host.address, other.address):
         entry.problem(
             f'"{other.name}" listens at {other.endpoint}, which {host.endpoint} includes, or the other way round.',
@@ -197,7 +197,7 @@ def _same(entry: Entry, host: VirtualHost, other: VirtualHost) -> None:
         entry.problem(f'"{other.name}" has the server name {name} at {host.endpoint}.', "Name it once at each port.")
     if not mine:
         entry.problem(
-            f'"{other.name}" stands above at {host.endpoint}: requests would never come here.',
+            f'"{other.name}" comes first at {host.endpoint}: this one would get no requests.',
             "Give it server_names, or a port of its own.",
         )
 
@@ -289,7 +289,7 @@ def _words(entry: Entry, key: str, pattern: re.Pattern[str], what: str, default:
 def _options(entry: Entry) -> list[str]:
     words = _words(entry, "options", _OPTION, "an option", ["FollowSymLinks"])
     if len({word[0] in "+-" for word in words}) > 1:
-        entry.problem("options with and without a sign.", "Sign all of them or none, as Apache demands.")
+        entry.problem("options with and without a sign.", "Sign all of them or none, as Apache requires.")
     return words or ["None"]
 
 
@@ -300,7 +300,7 @@ def _texts(entry: Entry, key: str, pattern: re.Pattern[str], remedy: str) -> dic
         if not pattern.fullmatch(name):
             entry.problem(f"{key} has the name {quote_name(name)}.", remedy)
         elif value is None or isinstance(value, (list, dict)) or not text.isprintable() or "${" in text:
-            entry.problem(f"{key} {name} holds what apache2.conf cannot.", "Write one line, without ${.")
+            entry.problem(f"{key} {name} cannot be written to apache2.conf.", "Write one line, without ${.")
         else:
             found[name] = escaped(text)
     return found
@@ -366,7 +366,7 @@ def _mpm(problems: Problems, value: Any, pools: Mapping[str, Mapping[str, Any]] 
     workers, threads = numbers["max_request_workers"], numbers["threads_per_child"]
     if workers % threads:
         entry.problem(
-            f"max_request_workers {workers} is no multiple of threads_per_child {threads}.",
+            f"max_request_workers {workers} is not a multiple of threads_per_child {threads}.",
             f"Write {(workers // threads + 1) * threads}.",
         )
     if numbers["max_spare_threads"] < numbers["min_spare_threads"] + threads:
@@ -377,7 +377,7 @@ def _mpm(problems: Problems, value: Any, pools: Mapping[str, Mapping[str, Any]] 
     children = sum(whole(pool.get("max_children")) or 16 for pool in (pools or {}).values())
     if children > workers:
         entry.problem(
-            f"{workers} workers hand requests to {children} of PHP-FPM: some would never have work.",
+            f"{workers} workers hand requests to {children} of PHP-FPM: some would always be idle.",
             f"Raise max_request_workers to {-(-children // threads) * threads} or more, or lower max_children.",
         )
 
@@ -391,7 +391,9 @@ def _others(problems: Problems, values: Mapping[str, Any]) -> None:
     else:
         for module in modules:
             if module.startswith("mpm_") or module == "php":
-                problems.add("apache_modules", f"{module} beside event.", "Remove it: PHP runs in PHP-FPM.")
+                problems.add(
+                    "apache_modules", f"{module} conflicts with the event MPM.", "Remove it: PHP runs in PHP-FPM."
+                )
     item, trusted = "apache_trusted_proxies", values.get("trusted_proxies")
     if not isinstance(trusted, list):
         problems.add(item, "not a list of addresses.", "Write [192.0.2.0/24].")
@@ -399,4 +401,6 @@ def _others(problems: Problems, values: Mapping[str, Any]) -> None:
     for one in trusted:
         network = problems.network(item, "", one)
         if network and not network.prefixlen:
-            problems.add(item, f"{one} is anyone.", "Name the proxies: who is trusted can lie.")
+            problems.add(
+                item, f"{one} matches every address.", "List only your proxies: they can forge the client's address."
+            )

@@ -129,7 +129,7 @@ def _expires(role: Entry) -> dict[str, str]:
     found = {}
     for extension in entry.values:
         if not _EXTENSION.fullmatch(extension):
-            entry.problem(f"{quote(extension)} is no extension.", "Write it without the dot: css.")
+            entry.problem(f"{quote(extension)} is not a file extension.", "Write it without the dot: css.")
             continue
         found[extension] = entry.match(
             extension, EXPIRES, "a time", "Write 30d, 0 for always to ask, max, or off.", "off"

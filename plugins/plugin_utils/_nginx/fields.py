@@ -84,7 +84,7 @@ def raw(problems: Problems, item: str, value: Any) -> list[str]:
         problems.add(item, "not a list of lines.", "Write a list of strings, one line of nginx.conf each.")
         return []
     if not paired(_bare(value)):
-        problems.add(item, "its braces do not pair.", "Close what it opens, and nothing else.")
+        problems.add(item, "its braces are unbalanced.", "Close what it opens, and nothing else.")
         return []
     return list(value)
 
@@ -109,7 +109,7 @@ def regex(entry: Entry, key: str, expression: str) -> None:
         re.compile(known)
     except re.error as error:
         if error.msg.startswith(_BROKEN):
-            entry.problem(f"{key}: {quote(expression)} is no regular expression: {error.msg}.", CORRECT)
+            entry.problem(f"{key}: {quote(expression)} is not a regular expression: {error.msg}.", CORRECT)
 
 
 def block(head: str, *lines: str) -> list[str]:

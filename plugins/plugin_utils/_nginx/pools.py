@@ -94,7 +94,7 @@ def _pool(name: str, entry: Entry, address_of: AddressOf) -> Pool:
     if balance in ("ip_hash", "hash") and any(server.backup for server in servers):
         entry.problem(f"a backup with balance {balance}.", "Remove it, or use round_robin or least_conn.")
     if servers and all(server.backup for server in servers):
-        entry.problem("all servers are backups.", "Remove backup from one that shall serve.")
+        entry.problem("all servers are backups.", "Remove backup from at least one.")
     retry = fields.strings(entry, "retry") or ["error", "timeout"]
     for one in retry:
         if one not in RETRIES:
@@ -130,7 +130,7 @@ def _servers(entry: Entry, address_of: AddressOf) -> list[Server]:
             parameters.append(f"fail_timeout={fields.time(one, 'fail_timeout', '10s')}")
         backup = one.boolean("backup", False)
         if address and any(other.address == address for other in found):
-            entry.problem(f"server {address} stands there twice.", "Remove one, or give it a weight.")
+            entry.problem(f"server {address} is listed twice.", "Remove one, or give it a weight.")
         found.append(Server(address, host, port, [*parameters, *(["backup"] if backup else [])], backup))
     if not entry.items("servers"):
         entry.problem("no servers.", "Write servers: ['192.0.2.31:8080'].")
@@ -143,7 +143,8 @@ def _address(entry: Entry, value: str, address_of: AddressOf) -> tuple[str, str,
     found = _SERVER.fullmatch(value)
     if not found or not PORTS[0] <= int(found["port"]) <= PORTS[1]:
         entry.problem(
-            "is no address with a port.", "Write '192.0.2.31:8080', '[2001:db8::1]:8080', 'web1:8080' or 'unix:/path'."
+            "is not an address with a port.",
+            "Write '192.0.2.31:8080', '[2001:db8::1]:8080', 'web1:8080' or 'unix:/path'.",
         )
         return "", "", 0
     name = found["bracketed"] or found["host"]
@@ -151,6 +152,6 @@ def _address(entry: Entry, value: str, address_of: AddressOf) -> tuple[str, str,
     if not host:
         entry.problem(
             f"{quote(name)} is neither an address nor a host of the inventory.",
-            "Write its address: nginx would not start while it cannot look up a name.",
+            "Write its address: nginx does not start if a name cannot be resolved.",
         )
     return f"[{host}]:{found['port']}" if ":" in host else f"{host}:{found['port']}", host, int(found["port"])

@@ -60,7 +60,7 @@ def ports_are_reached(declared: Declaration) -> Iterator[Problem]:
             if port not in known:
                 yield Problem(
                     site.item,
-                    f"port {port} is of no virtual service with this host as a real server.",
+                    f"port {port} belongs to no virtual service of this host.",
                     f"Declare the service, or write nginx_extra_ports: [{port}], and open it in your firewall.",
                 )
     served = {port for site in declared.sites for port in declared.ports(site)}
@@ -74,7 +74,7 @@ def ports_are_reached(declared: Declaration) -> Iterator[Problem]:
 def sites_have_ports(declared: Declaration) -> Iterator[Problem]:
     for site in declared.sites:
         if not declared.ports(site):
-            yield Problem(site.item, "has no port.", "Write ports: [80]; those of TLS are not taken unasked.")
+            yield Problem(site.item, "has no port.", "Write ports: [80]; TLS ports are not used by default.")
 
 
 def ports_are_of_one_kind(declared: Declaration) -> Iterator[Problem]:
@@ -83,7 +83,7 @@ def ports_are_of_one_kind(declared: Declaration) -> Iterator[Problem]:
             for other in declared.sites:
                 if other.tls and port in other.tls.ports:
                     yield Problem(
-                        site.item, f"port {port} without TLS is one with TLS of {other.item}.", "Use two ports."
+                        site.item, f"port {port} has no TLS here, but has TLS in {other.item}.", "Use two ports."
                     )
 
 
@@ -96,7 +96,9 @@ def server_names_are_of_one_site(declared: Declaration) -> Iterator[Problem]:
                 first = seen.setdefault(name, site)
                 if first is not site and name:
                     yield Problem(
-                        site.item, f"server name {name} on port {port} is also of {first.item}.", "Remove one of them."
+                        site.item,
+                        f"server name {name} on port {port} is also used by {first.item}.",
+                        "Remove one of them.",
                     )
                 elif first is not site:
                     yield Problem(
@@ -110,7 +112,7 @@ def one_default(declared: Declaration) -> Iterator[Problem]:
     for port, sites in _by_port(declared):
         marked = [site for site in sites if site.default]
         for site in marked[1:]:
-            yield Problem(site.item, f"is a second default on port {port}.", f"Leave it to {marked[0].item}.")
+            yield Problem(site.item, f"is a second default on port {port}.", f"Keep default only in {marked[0].item}.")
 
 
 def loopback_is_free(declared: Declaration) -> Iterator[Problem]:
@@ -122,7 +124,7 @@ def loopback_is_free(declared: Declaration) -> Iterator[Problem]:
         if port in heard:
             yield Problem(
                 item,
-                f"port {port} is on the loopback, and nginx listens on it for the world.",
+                f"port {port} is on the loopback, and nginx listens on it on all addresses.",
                 "Set apache_port to another port, for all web servers."
                 if item == APACHE
                 else "Use another port for the pool.",
@@ -133,19 +135,19 @@ def status_has_a_port_of_its_own(declared: Declaration) -> Iterator[Problem]:
     _address, _colon, own = str(declared.values["status_listen"]).rpartition(":")
     for port, item in _on_loopback(declared).items():
         if str(port) == own:
-            yield Problem("nginx_status_listen", f"port {port} is that of {item}.", "Use another port.")
+            yield Problem("nginx_status_listen", f"port {port} is already used by {item}.", "Use another port.")
 
 
 def routes_are_followed(declared: Declaration) -> Iterator[Problem]:
     for site in declared.sites:
         if "://" in site.redirect and site.routes:
-            yield Problem(site.item, "routes beside a redirect of everything.", "Remove one of them.")
+            yield Problem(site.item, "routes have no effect: the whole site is redirected.", "Remove one of them.")
         count = sum(len(route.conditions) for route in site.routes)
         if count > CONDITIONS:
             yield Problem(
                 site.item,
                 f"{count} conditions in its routes.",
-                f"nginx follows {CONDITIONS}: join paths to expressions.",
+                f"nginx allows {CONDITIONS}: combine paths into regular expressions.",
             )
 
 
@@ -166,7 +168,7 @@ def settings_have_a_meaning(declared: Declaration) -> Iterator[Problem]:
             if settings.websockets and settings.cache:
                 wrong.append("cache")
             for key in wrong:
-                yield Problem(route.item, f"{key} where no answer of a pool is passed on.", "Remove it.")
+                yield Problem(route.item, f"{key} has no effect: no pool's response is passed on.", "Remove it.")
 
 
 def stapling_can_ask(declared: Declaration) -> Iterator[Problem]:

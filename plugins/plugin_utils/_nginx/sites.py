@@ -71,7 +71,7 @@ def _site(name: str, entry: Entry, root: str, body_size: str) -> Site:
             fields.regex(entry, "server_names", one[1:])
         names.append(one.lower() if not one.startswith("~") else one)
     for one in sorted({one for one in names if names.count(one) > 1}):
-        entry.problem(f"server name {one} stands there twice.", "Remove one.")
+        entry.problem(f"server name {one} is listed twice.", "Remove one.")
     tls = _tls(entry) if "tls" in entry else None
     pool = (
         ""
@@ -131,7 +131,7 @@ def _tls(entry: Entry) -> Tls | None:
     hsts = one.get("hsts", False)
     seconds = {True: 31536000, False: 0}[hsts] if isinstance(hsts, bool) else whole(hsts)
     if seconds is None or seconds < 0:
-        one.problem(f"hsts {quote(hsts)} is no time.", "Write true for a year, or seconds.")
+        one.problem(f"hsts {quote(hsts)} is not a time.", "Write true for a year, or seconds.")
     ports = fields.ports(one, "ports") if "ports" in one else [443]
     if not ports:
         one.problem("no ports.", "Write ports: [443].")
@@ -217,7 +217,7 @@ def _path(entry: Entry) -> tuple[str, str]:
         return rf"~^{re.escape(given[1:])}\z", ""
     if not given.startswith("/"):
         entry.problem(
-            f"path {quote(value)} is no path.", "Write /prefix, =/exact, or ~^/expression (~* whatever the case)."
+            f"path {quote(value)} is not a path.", "Write /prefix, =/exact, or ~^/expression (~* whatever the case)."
         )
         return "", ""
     bare = re.escape(given.rstrip("/"))
@@ -235,7 +235,7 @@ def _methods(entry: Entry) -> list[str]:
     found = fields.strings(entry, "method")
     for one in found:
         if not METHOD.fullmatch(one):
-            entry.problem(f"method {quote(one)} is no method.", "Write it in capitals: POST.")
+            entry.problem(f"method {quote(one)} is not an HTTP method.", "Write it in capitals: POST.")
     return [rf"~^({'|'.join(found)})\z"]
 
 
@@ -244,7 +244,7 @@ def _named(entry: Entry, key: str) -> list[Condition]:
     found = []
     for name, value in entry.mapping(key).items():
         if not pattern.fullmatch(name):
-            entry.problem(f"{key}: {quote(name)} is not a name that nginx can ask for.", f"Use {wanted}.")
+            entry.problem(f"{key}: {quote(name)} is not a name that nginx can match.", f"Use {wanted}.")
             continue
         variable = f"${prefix}_{name.replace('-', '_').lower()}"
         if isinstance(value, bool):
@@ -286,10 +286,10 @@ def _action(entry: Entry, prefix: str) -> Action:
     if kind == "redirect":
         status = entry.integer("status", (301, 308), 302)
         if status not in (301, 302, 303, 307, 308):
-            entry.problem(f"status {status} is no redirect.", "Use 301, 302, 303, 307 or 308.")
+            entry.problem(f"status {status} is not a redirect.", "Use 301, 302, 303, 307 or 308.")
         target = entry.match("redirect", TARGET, "a URL or a path", "Write https://www.example.org$request_uri.")
         if re.search(r"\$(document_)?uri\b", target):
-            entry.problem("redirect with $uri lets a client write headers of the answer.", "Use $request_uri.")
+            entry.problem("redirect with $uri lets a client inject response headers.", "Use $request_uri.")
         return Action("redirect", target, status)
     return _return(entry)
 
@@ -310,9 +310,11 @@ def _return(entry: Entry) -> Action:
     status = whole(value)
     if status is not None:
         if "status" in entry:
-            entry.problem("status beside return: a number.", "Write return: the text, and status: the number.")
+            entry.problem(
+                "status is set, and return is a number too.", "Write return: the text, and status: the number."
+            )
         if not 200 <= status <= 599:
-            entry.problem(f"return {status} is no status.", "Write a number from 200 to 599, or a text.")
+            entry.problem(f"return {status} is not an HTTP status.", "Write a number from 200 to 599, or a text.")
         return Action("return", "", status)
     if not isinstance(value, str) or not all(character.isprintable() or character == "\n" for character in value):
         entry.problem(f"return {quote(value)} is neither a status nor a text.", "Write 404, or 'a text'.")

@@ -15,13 +15,13 @@ argument_specs:
         type: int
         default: 8080
       apache_document_root:
-        description: Where the application is, for virtual hosts that do not say it.
+        description: Where the application is, for virtual hosts that do not set it.
         type: path
         default: "{{ ha_web_document_root | default('/var/www/html') }}"
       apache_allow_override:
         description:
           - What C(.htaccess) files in the document root may change, as in Apache's directive AllowOverride, for virtual
-            hosts that do not say it.
+            hosts that do not set it.
         type: str
         default: "None"
       apache_virtual_hosts:
@@ -45,7 +45,7 @@ argument_specs:
         default: [rewrite]
       apache_trusted_proxies:
         description:
-          - Addresses and networks, beside the loopback, whose C(X-Real-IP) and C(X-Forwarded-Proto) are believed.
+          - Addresses and networks, beside the loopback, whose C(X-Real-IP) and C(X-Forwarded-Proto) are trusted.
         type: list
         elements: str
         default: []
@@ -73,5 +73,5 @@ argument_specs:
     short_description: Uninstall Apache and restore the previous state
     version_added: 0.3.0
     description:
-      - apache2.conf and the service come back as they were found; virtual hosts of others were never touched.
+      - apache2.conf and the service are restored; virtual hosts of others were never touched.
     options: {}

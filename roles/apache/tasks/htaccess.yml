@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 # Ansible shows a warning once, however many servers give it.
-- name: Look for .htaccess files that deny access and have no effect
+- name: Find .htaccess files that deny access and have no effect
   lvs.ha_web.htaccess_info:
     virtual_hosts: "{{ __apache.searched }}"
     writable: "{{ __apache.writable }}"

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# Apache tests its configuration without opening a port, and would end at the reload.
+# Apache tests its configuration without opening a port, and would exit at the reload if one is taken.
 - name: List listening TCP ports
   ansible.builtin.command:
     argv: [ss, --no-header, --listening, --tcp, --numeric, --processes]

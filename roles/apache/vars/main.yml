@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 __apache_steps:
-  # The second has a certificate made for the host.
+  # ssl-cert generates a certificate for the host.
   - apt: {name: [apache2, ssl-cert]}
   - template: {src: apache2.conf.j2, dest: /etc/apache2/apache2.conf, validate: /usr/sbin/apache2ctl -t -f %s}
     read_by: apache2
@@ -10,9 +10,9 @@ __apache_steps:
     watch: /etc/apache2
 __apache_role:
   name: apache
-  # By its log format the role knows the configuration of a release that kept no record.
+  # The log format identifies the configuration of a release that kept no record.
   marks: [{path: /etc/apache2/apache2.conf, holding: " ha_web env=!unlogged"}]
-  # Of the package, which leaves it behind.
+  # The package creates this group and does not remove it.
   groups: [ssl-cert]
 
 # The modules the template relies on, and those that Debian loads by itself: .htaccess files are written for them.

@@ -40,13 +40,13 @@ argument_specs:
       nginx_extra_ports:
         description:
           - Ports that sites may have beside those of the declared services. The role P(lvs.ha_web.firewall#role) does
-            not open them by itself, and nobody checks them.
+            not open them by itself, and they have no health checks.
         type: list
         elements: int
         version_added: 0.2.0
         default: []
       nginx_document_root:
-        description: Where the static files are; files that are not there are Apache's business.
+        description: Folder of the static files. Requests for other files go to Apache.
         type: path
         default: "{{ ha_web_document_root | default('/var/www/html') }}"
       nginx_apache_port:
@@ -74,7 +74,7 @@ argument_specs:
         version_added: 0.4.0
       nginx_apache_files:
         description:
-          - Paths of URLs below which Apache serves files too, for it has rules that protect them.
+          - Paths of URLs below which Apache serves static files too, because its rules protect them.
           - By default C(/) where C(apache_allow_override) or a virtual host reads C(.htaccess), else the paths of
             C(access) in C(apache_virtual_hosts). An empty list has nginx serve all files.
         type: list
@@ -82,13 +82,13 @@ argument_specs:
         version_added: 0.4.0
       nginx_shares:
         description:
-          - Folders of shared storage. Apache serves the files there, for a worker of nginx that waits for storage has
-            all its clients wait. By default what the topology mounts on the host.
+          - Folders of shared storage. Apache serves the files there, because an nginx worker that waits for storage
+            blocks all its clients. By default what the topology mounts on the host.
         type: list
         elements: path
         version_added: 0.4.0
       nginx_served_by:
-        description: Whether answers carry the host's name in the header C(X-Served-By).
+        description: Whether responses carry the host's name in the header C(X-Served-By).
         type: bool
         default: true
       nginx_client_max_body_size:
@@ -97,15 +97,15 @@ argument_specs:
         default: "{{ ha_web_upload_size | default('8m') }}"
       nginx_client_timeouts:
         description:
-          - How long a client may be silent, a mapping with C(header), C(body), C(send) and C(keepalive). What is left
+          - Client timeouts, a mapping with C(header), C(body), C(send) and C(keepalive). What is left
             out is the default.
         type: dict
         version_added: 0.2.0
         default: {header: 10s, body: 30s, send: 30s, keepalive: 65s}
       nginx_headers:
         description:
-          - Headers of every answer, by name. One that the application sends itself is left alone. Sites and routes add
-            to them, and take away with an empty value.
+          - Headers of every response, by name. One that the application sends itself is left alone. Sites and routes
+            add headers, and remove one with an empty value.
         type: dict
         version_added: 0.2.0
         default:
@@ -114,21 +114,21 @@ argument_specs:
           Referrer-Policy: strict-origin-when-cross-origin
       nginx_trusted_proxies:
         description:
-          - Addresses and networks of proxies before the cluster, whose word on the client's address, the protocol and
-            the request's id is taken. LVS itself is none, as it passes the client's address on.
+          - Addresses and networks of proxies in front of the cluster, which may set the client's address, the protocol
+            and the request ID. LVS is not a proxy, and preserves the client's address.
         type: list
         elements: str
         version_added: 0.2.0
         default: []
       nginx_real_ip_header:
-        description: Where trusted proxies write the client's address.
+        description: The header in which trusted proxies send the client's address.
         type: str
         version_added: 0.2.0
         default: X-Forwarded-For
       nginx_health_pool:
         description:
-          - The pool that answers C(/health). Empty, nginx does it by itself.
-          - C(apache_health) is Apache and PHP-FPM by a way that no application, C(.htaccess) or busy pool stands in.
+          - The pool that answers C(/health). If empty, nginx answers.
+          - C(apache_health) is Apache and PHP-FPM on a path that bypasses applications, C(.htaccess) and busy pools.
         type: str
         version_added: 0.2.0
         default: apache_health
@@ -186,7 +186,7 @@ argument_specs:
         version_added: 0.2.0
         default: true
       nginx_gzip_static:
-        description: Whether a file C(x.gz) beside C(x) is sent in its place to those who take it.
+        description: Whether a file C(x.gz) beside C(x) is sent instead to clients that accept gzip.
         type: bool
         version_added: 0.2.0
         default: false
@@ -203,7 +203,7 @@ argument_specs:
         version_added: 0.2.0
         default: "off"
       nginx_cache_size:
-        description: Space on disk for cached answers of pools, where a site or route has C(cache).
+        description: Space on disk for cached responses of pools, where a site or route has C(cache).
         type: str
         version_added: 0.2.0
         default: 512m
@@ -219,7 +219,7 @@ argument_specs:
         version_added: 0.2.0
         default: text
       nginx_error_log_level:
-        description: The least grave words in the error log.
+        description: Lowest severity in the error log.
         type: str
         version_added: 0.2.0
         default: error
@@ -233,5 +233,5 @@ argument_specs:
     short_description: Uninstall nginx and restore the previous state
     version_added: 0.3.0
     description:
-      - nginx.conf, what was in C(/etc/nginx/tls), and the service come back as they were found; document roots stay.
+      - nginx.conf, what was in C(/etc/nginx/tls), and the service are restored; document roots stay.
     options: {}

@@ -148,7 +148,7 @@ def test_hidden_files_are_looked_for(path: str, file: str | None) -> None:
     ],
 )
 def test_sizes_give_way_to_raw(values: dict[str, Any], expected: list[str]) -> None:
-    """nginx refuses a directive that stands there twice, and buffers that do not fit each other."""
+    """nginx refuses a directive that is listed twice, and buffers that do not fit each other."""
     general = render(**values).split("    gzip ")[0]
     assert re.findall(r"^    (\w+buffer\w*|proxy_max\w+) ", general, re.MULTILINE) == expected
 

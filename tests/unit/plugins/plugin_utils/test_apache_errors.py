@@ -86,7 +86,7 @@ def test_nothing_is_wrong(wishes: dict[str, Any]) -> None:
         ),
         (
             {"modules": ["mpm_prefork"]},
-            "apache_modules: mpm_prefork beside event.",
+            "apache_modules: mpm_prefork conflicts with the event MPM.",
             "Remove it: PHP runs in PHP-FPM.",
         ),
         ({"trusted_proxies": "all"}, "apache_trusted_proxies: not a list of addresses.", "Write [192.0.2.0/24]."),
@@ -97,14 +97,14 @@ def test_nothing_is_wrong(wishes: dict[str, Any]) -> None:
         ),
         (
             {"trusted_proxies": ["0.0.0.0/0"]},
-            "apache_trusted_proxies: 0.0.0.0/0 is anyone.",
-            "Name the proxies: who is trusted can lie.",
+            "apache_trusted_proxies: 0.0.0.0/0 matches every address.",
+            "List only your proxies: they can forge the client's address.",
         ),
         ({"mpm": 5}, "apache_mpm: not a mapping.", "Write {max_request_workers: 300}."),
         ({"mpm": {"workers": 5}}, 'apache_mpm: unknown key "workers".', f"Known are: {', '.join(_apache.MPM)}."),
         (
             {"mpm": {"max_request_workers": 110}},
-            "apache_mpm: max_request_workers 110 is no multiple of threads_per_child 25.",
+            "apache_mpm: max_request_workers 110 is not a multiple of threads_per_child 25.",
             "Write 125.",
         ),
         (
@@ -114,7 +114,7 @@ def test_nothing_is_wrong(wishes: dict[str, Any]) -> None:
         ),
         (
             {"pools": [{"name": "www", "max_children": 200}]},
-            "apache_mpm: 150 workers hand requests to 200 of PHP-FPM: some would never have work.",
+            "apache_mpm: 150 workers hand requests to 200 of PHP-FPM: some would always be idle.",
             "Raise max_request_workers to 200 or more, or lower max_children.",
         ),
     ],
@@ -147,11 +147,11 @@ def test_wrong(wishes: dict[str, Any], problem: str, remedy: str) -> None:
          "Correct it, or remove it for the default."),
         ({"server_names": ["a b"]}, 'server_names "a b" is not a host name.', "Correct it, or remove it."),
         ({"options": ["+Indexes", "FollowSymLinks"]}, "options with and without a sign.",
-         "Sign all of them or none, as Apache demands."),
+         "Sign all of them or none, as Apache requires."),
         ({"allow_override": "All\nInclude /x"}, 'allow_override "All..." is not what AllowOverride takes.',
          "Write None, All or FileInfo."),
         ({"headers": {"X Y": 1}}, 'headers has the name "X ...".', "Write {X-Frame-Options: DENY}."),
-        ({"env": {"A": "a\nb"}}, "env A holds what apache2.conf cannot.", "Write one line, without ${."),
+        ({"env": {"A": "a\nb"}}, "env A cannot be written to apache2.conf.", "Write one line, without ${."),
         ({"aliases": {"media": "/srv"}}, 'aliases has "media".', "Write {/media: /srv/media}."),
         ({"aliases": {"/media": "srv"}}, 'aliases /media "srv" is not an absolute path.',
          "Write one, without spaces: /srv/app."),
@@ -185,10 +185,10 @@ def test_wrong_access_rule(rule: Any, problem: str, remedy: str) -> None:
 @pytest.mark.parametrize(
     ("other", "problem", "remedy"),
     [
-        ({"name": "site", "port": 8082}, "a virtual host of this name stands above.", "Give each a name of its own."),
+        ({"name": "site", "port": 8082}, "an earlier virtual host has this name.", "Give each a name of its own."),
         (
             {"name": "b"},
-            '"site" stands above at 127.0.0.1:8080: requests would never come here.',
+            '"site" comes first at 127.0.0.1:8080: this one would get no requests.',
             "Give it server_names, or a port of its own.",
         ),
         (

@@ -129,12 +129,12 @@ def test_nothing_is_wrong(changes: dict[str, Any]) -> None:
         (
             {"certificate": certificate("b.example.org"), "key": KEY_TEXT, "names": ["a.example.org"]},
             "monitor_certificate: certificate does not cover a.example.org; it is for b.example.org.",
-            "Take one that does, or write a site of its own for the name.",
+            "Use one that does, or give the name a site of its own.",
         ),
         (
             {"certificate": "/nowhere.pem", "key": KEY_TEXT},
             "monitor_certificate: certificate /nowhere.pem cannot be read: No such file or directory.",
-            "Correct the path, which is one on the controller.",
+            "Correct the path. The file must be on the controller.",
         ),
     ],
 )

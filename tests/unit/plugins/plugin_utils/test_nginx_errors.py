@@ -71,7 +71,7 @@ def test_nothing_is_wrong(name: str) -> None:
         ),
         (
             {"sites": [site(), site(name="b")]},
-            f'nginx_sites[1] "b": server name www.example.test on port 80 is also of {SITE}.',
+            f'nginx_sites[1] "b": server name www.example.test on port 80 is also used by {SITE}.',
             "Remove one of them.",
         ),
         (
@@ -82,7 +82,7 @@ def test_nothing_is_wrong(name: str) -> None:
         (
             {"sites": [site(default=True), {"name": "b", "default": True}]},
             'nginx_sites[1] "b": is a second default on port 80.',
-            f"Leave it to {SITE}.",
+            f"Keep default only in {SITE}.",
         ),
         (
             {"sites": [site(server_names=["a b"])]},
@@ -91,7 +91,7 @@ def test_nothing_is_wrong(name: str) -> None:
         ),
         (
             {"sites": [site(server_names=["a.test", "A.test"])]},
-            f"{SITE}: server name a.test stands there twice.",
+            f"{SITE}: server name a.test is listed twice.",
             "Remove one.",
         ),
         (
@@ -111,7 +111,7 @@ def test_nothing_is_wrong(name: str) -> None:
         ),
         (
             {"sites": [site(redirect="https://a.test", routes=[{"path": "/", "return": 404}])]},
-            f"{SITE}: routes beside a redirect of everything.",
+            f"{SITE}: routes have no effect: the whole site is redirected.",
             "Remove one of them.",
         ),
         (
@@ -122,7 +122,7 @@ def test_nothing_is_wrong(name: str) -> None:
         ({"sites": [site(rate="10")]}, f'{SITE}: rate "10" is not a rate.', "Write 10r/s or 30r/m, or false."),
         (
             {"sites": [site(raw=["}"])]},
-            f"{SITE}, raw: its braces do not pair.",
+            f"{SITE}, raw: its braces are unbalanced.",
             "Close what it opens, and nothing else.",
         ),
         (
@@ -139,7 +139,7 @@ def test_nothing_is_wrong(name: str) -> None:
         ({"sites": [site(ports=[0])]}, f"{SITE}: ports: 0 is not a port.", "Write a number from 1 to 65535."),
         (
             {"listeners": BOTH, "sites": [site(ports=[80, 443, 8000])]},
-            f"{SITE}: port 8000 is of no virtual service with this host as a real server.",
+            f"{SITE}: port 8000 belongs to no virtual service of this host.",
             "Declare the service, or write nginx_extra_ports: [8000], and open it in your firewall.",
         ),
         (
@@ -149,27 +149,27 @@ def test_nothing_is_wrong(name: str) -> None:
         ),
         (
             {"sites": [site(tls=TLS), site(name="b", server_names=["b.test"], ports=[443])]},
-            f'nginx_sites[1] "b": port 443 without TLS is one with TLS of {SITE}.',
+            f'nginx_sites[1] "b": port 443 has no TLS here, but has TLS in {SITE}.',
             "Use two ports.",
         ),
         (
             {"listeners": BOTH[1:2], "sites": [site(tls=TLS), site(name="b", server_names=["b.test"])]},
             'nginx_sites[1] "b": has no port.',
-            "Write ports: [80]; those of TLS are not taken unasked.",
+            "Write ports: [80]; TLS ports are not used by default.",
         ),
         (
             {"apache_port": 80},
-            "nginx_apache_port: port 80 is on the loopback, and nginx listens on it for the world.",
+            "nginx_apache_port: port 80 is on the loopback, and nginx listens on it on all addresses.",
             "Set apache_port to another port, for all web servers.",
         ),
         (
             {"pools": [{"name": "api", "servers": ["[::1]:80"]}]},
-            f"{POOL}: port 80 is on the loopback, and nginx listens on it for the world.",
+            f"{POOL}: port 80 is on the loopback, and nginx listens on it on all addresses.",
             "Use another port for the pool.",
         ),
         (
             {"status_listen": "[::1]:8080"},
-            "nginx_status_listen: port 8080 is that of nginx_apache_port.",
+            "nginx_status_listen: port 8080 is already used by nginx_apache_port.",
             "Use another port.",
         ),
         # Pools
@@ -182,16 +182,16 @@ def test_nothing_is_wrong(name: str) -> None:
         (
             {"pools": [{"name": "api", "servers": ["api.test:80"]}]},
             f'{POOL}, server api.test:80: "api.test" is neither an address nor a host of the inventory.',
-            "Write its address: nginx would not start while it cannot look up a name.",
+            "Write its address: nginx does not start if a name cannot be resolved.",
         ),
         (
             {"pools": [{"name": "api", "servers": ["192.0.2.1"]}]},
-            f"{POOL}, server 192.0.2.1: is no address with a port.",
+            f"{POOL}, server 192.0.2.1: is not an address with a port.",
             "Write '192.0.2.31:8080', '[2001:db8::1]:8080', 'web1:8080' or 'unix:/path'.",
         ),
         (
             {"pools": [{"name": "api", "servers": ["web1:80", "192.0.2.21:80"]}]},
-            f"{POOL}: server 192.0.2.21:80 stands there twice.",
+            f"{POOL}: server 192.0.2.21:80 is listed twice.",
             "Remove one, or give it a weight.",
         ),
         (
@@ -233,12 +233,12 @@ def test_nothing_is_wrong(name: str) -> None:
         (routed(path="/a", pool="apache", root="/b"), f"{ROUTE}: pool and root at once.", f"Write one of: {ACTIONS}."),
         (
             routed(path="a", pool="apache"),
-            f'{ROUTE}: path "a" is no path.',
+            f'{ROUTE}: path "a" is not a path.',
             "Write /prefix, =/exact, or ~^/expression (~* whatever the case).",
         ),
         (
             routed(path="~^/(a", pool="apache"),
-            f'{ROUTE}: path: "^/(a" is no regular expression: missing ), unterminated subpattern.',
+            f'{ROUTE}: path: "^/(a" is not a regular expression: missing ), unterminated subpattern.',
             "Correct it, or remove it for the default.",
         ),
         (
@@ -247,10 +247,14 @@ def test_nothing_is_wrong(name: str) -> None:
             "Write path: /prefix, or use root.",
         ),
         (routed(host="a", pool="apache", strip=True), f"{ROUTE}: no path to strip.", "Write path: /prefix."),
-        (routed(method="post", pool="apache"), f'{ROUTE}: method "post" is no method.', "Write it in capitals: POST."),
+        (
+            routed(method="post", pool="apache"),
+            f'{ROUTE}: method "post" is not an HTTP method.',
+            "Write it in capitals: POST.",
+        ),
         (
             routed(cookie={"a-b": 1}, pool="apache"),
-            f'{ROUTE}: cookie: "a-b" is not a name that nginx can ask for.',
+            f'{ROUTE}: cookie: "a-b" is not a name that nginx can match.',
             "Use letters, digits and underscores.",
         ),
         (
@@ -260,23 +264,23 @@ def test_nothing_is_wrong(name: str) -> None:
         ),
         (
             routed(path="/a", **{"return": 99}),
-            f"{ROUTE}: return 99 is no status.",
+            f"{ROUTE}: return 99 is not an HTTP status.",
             "Write a number from 200 to 599, or a text.",
         ),
         (
             routed(path="/a", redirect="/b", status=305),
-            f"{ROUTE}: status 305 is no redirect.",
+            f"{ROUTE}: status 305 is not a redirect.",
             "Use 301, 302, 303, 307 or 308.",
         ),
         (
             routed(path="/a", root="/b", websockets=True),
-            f"{ROUTE}: websockets where no answer of a pool is passed on.",
+            f"{ROUTE}: websockets has no effect: no pool's response is passed on.",
             "Remove it.",
         ),
         (
             {"sites": [site(routes=[{"path": f"/{number}", "return": 404} for number in range(91)])]},
             f"{SITE}: 91 conditions in its routes.",
-            "nginx follows 90: join paths to expressions.",
+            "nginx allows 90: combine paths into regular expressions.",
         ),
         (
             routed(path="/a", redirect="/b${uri}"),
@@ -285,7 +289,7 @@ def test_nothing_is_wrong(name: str) -> None:
         ),
         (
             routed(path="/a", redirect="/b$uri"),
-            f"{ROUTE}: redirect with $uri lets a client write headers of the answer.",
+            f"{ROUTE}: redirect with $uri lets a client inject response headers.",
             "Use $request_uri.",
         ),
         # Of the whole role
@@ -353,27 +357,27 @@ def test_wrong(values: dict[str, Any], problem: str, remedy: str) -> None:
         (
             secured(certificate("www.example.test", begins=2)),
             f"certificate is not valid before {NOW + timedelta(2):%Y-%m-%d}.",
-            "Look at the clock of the controller, or wait.",
+            "Check the controller's clock, or wait.",
         ),
         (
             secured(certificate("example.test", "192.0.2.1")),
             "certificate does not cover www.example.test; it is for example.test, 192.0.2.1.",
-            "Take one that does, or write a site of its own for the name.",
+            "Use one that does, or give the name a site of its own.",
         ),
         (
             secured(certificate()),
             "certificate does not cover www.example.test; it is for no name.",
-            "Take one that does, or write a site of its own for the name.",
+            "Use one that does, or give the name a site of its own.",
         ),
         (
             secured("/nonexistent/x.crt"),
             "certificate /nonexistent/x.crt cannot be read: No such file or directory.",
-            "Correct the path, which is one on the controller.",
+            "Correct the path. The file must be on the controller.",
         ),
         (
             secured(KEY_TEXT),
             "certificate is not a certificate in PEM.",
-            "Write that of the server, then those above it.",
+            "Write the server's certificate, then the intermediates.",
         ),
         (
             secured(certificate("www.example.test"), "-----BEGIN PRIVATE KEY-----\nx\n-----END PRIVATE KEY-----\n"),
