@@ -1,15 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The controller's half of the module ensure: it knows what files shall hold, and runs what is not done."""
+"""The action of the module ensure: renders files, queries the host once, and runs the pending steps."""
 
 from __future__ import annotations
 
 import os
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from typing import Any
 
-from ansible.errors import AnsibleActionFail
+from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure, AnsibleError
 from ansible.module_utils.common.text.converters import to_bytes
 from ansible.plugins.action import ActionBase
 
@@ -19,48 +20,25 @@ from ..plugin_utils._steps.audit import said
 from ..plugin_utils._steps.footprint import footprint
 from ..plugin_utils._steps.model import Step, StepError, flushed, steps, tree
 from ..plugin_utils._steps.questions import question
+from ..plugin_utils._steps.render import render
 
-# Ansible's own, whatever else has these names.
-_TEMPLATE, _COPY = "ansible.legacy.template", "ansible.legacy.copy"
-# All others are modules without an action of their own.
-_ACTIONS = {"template": _TEMPLATE, "copy": _COPY}
-
-
-class _RenderedError(Exception):
-    """What the action template would have copied."""
-
-    def __init__(self, content: bytes) -> None:
-        super().__init__()
-        self.content = content
+# All other steps are modules without an action of their own.
+_ACTIONS = {"template": "ansible.legacy.template", "copy": "ansible.legacy.copy"}
 
 
-class _Catcher:
-    """In place of the action copy, to which the action template gives what it has rendered."""
-
-    def __init__(self, task: Any, **_more: Any) -> None:
-        self._file = task.args["src"]
-
-    def run(self, **_more: Any) -> dict[str, Any]:
-        with open(self._file, "rb") as file:
-            raise _RenderedError(file.read())
-
-
-class _Loaders:
-    """Ansible's loaders of plugins, but for that action."""
-
-    def __init__(self, real: Any) -> None:
-        self._real = real
-        self.action_loader = self
-
-    def __getattr__(self, name: str) -> Any:
-        return getattr(self._real, name)
-
-    def get(self, name: str, **options: Any) -> Any:
-        return _Catcher(**options) if name == _COPY else self._real.action_loader.get(name, **options)
+@contextmanager
+def _naming(step: Step) -> Iterator[None]:
+    """Name the step in an error; Ansible appends the cause."""
+    try:
+        yield
+    except AnsibleConnectionFailure:
+        raise
+    except AnsibleError as error:
+        raise AnsibleActionFail(f"Could not {step.title}.") from error
 
 
 class ActionModule(ActionBase):
-    """What the module's documentation says."""
+    """See the module's documentation."""
 
     _requires_connection = True
 
@@ -74,7 +52,10 @@ class ActionModule(ActionBase):
             raise AnsibleActionFail(str(error)) from error
         if "role" in given or "audit" in given:
             declared = [one for step in declared for one in self._files(step)]
-        contents = [self._content(step, variables) for step in declared]
+        contents = []
+        for step in declared:
+            with _naming(step):
+                contents.append(self._content(step, variables))
         asked: dict[str, Any] = {"steps": list(map(question, declared, contents))}
         if "role" in given and "audit" not in given and any(step.present for step in declared):
             asked["role"] = footprint(given["role"], declared)
@@ -89,6 +70,7 @@ class ActionModule(ActionBase):
         result = applier.result
         try:
             if "audit" in given:
+                # Only queries the host: _do, the one way to an action that writes, is not reached.
                 result["said"] = said(given["audit"], declared, contents, ask())
             else:
                 # Another user than root may be unable to validate a file that was transferred for it.
@@ -109,13 +91,13 @@ class ActionModule(ActionBase):
         return tree(step, self._find_needle("files", source)) if source.endswith("/") else [step]
 
     def _content(self, step: Step, variables: dict[str, Any]) -> bytes | None:
-        """Return what a file shall hold; None: that is for the action itself to say."""
+        """Return the content that a file should have, or None if only its action can tell."""
         given = step.arguments
         if step.action == "template":
-            try:
-                self._action(step, variables, renders=True)
-            except _RenderedError as rendered:
-                return rendered.content
+            if "src" not in given:
+                raise AnsibleActionFail("src is required")
+            source = self._find_needle("templates", given["src"])
+            return render(self._templar, self._loader, source, given, {**variables, **step.variables})
         if step.action == "copy" and isinstance(given.get("content"), str):
             return bytes(to_bytes(given["content"]))
         if step.action == "copy" and "src" in given and not given.get("remote_src"):
@@ -127,15 +109,16 @@ class ActionModule(ActionBase):
 
     def _do(self, step: Step, variables: dict[str, Any]) -> dict[str, Any]:
         if step.action in _ACTIONS:
-            return self._action(step, variables)
+            with _naming(step):
+                return self._action(step, variables)
         if step.action == "sysctl":
-            # ansible-core has no module for it, so the host's half of this one does it.
+            # ansible-core has no module for it, so the module ensure does it.
             return dict(self._execute_module(module_args={"steps": [{"sysctl": step.arguments}]}, task_vars=variables))
         module = f"ansible.builtin.{step.action}"
         return dict(self._execute_module(module_name=module, module_args=dict(step.arguments), task_vars=variables))
 
-    def _action(self, step: Step, variables: dict[str, Any], renders: bool = False) -> dict[str, Any]:
-        """Run an action of Ansible as if it were the task; one that ``renders`` ends with what it would have copied."""
+    def _action(self, step: Step, variables: dict[str, Any]) -> dict[str, Any]:
+        """Run an action of Ansible as if it were the task."""
         task = self._task.copy()
         task.args = dict(step.arguments)
         task.no_log = bool(self._task.no_log) or step.secret or not step.diff
@@ -147,9 +130,6 @@ class ActionModule(ActionBase):
             loader=self._loader,
             templar=self._templar,
         )
-        if renders:
-            action._shared_loader_obj = _Loaders(self._shared_loader_obj)
-            # Nothing is transferred: no folder for it on the host.
-            action.TRANSFERS_FILES = False
-        result: dict[str, Any] = action.run(task_vars={**variables, **step.variables})
-        return result
+        # The action template appends to the search path, which later steps must not inherit.
+        search_path = list(variables.get("ansible_search_path", ()))
+        return dict(action.run(task_vars={**variables, "ansible_search_path": search_path, **step.variables}))

@@ -2,169 +2,162 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Looks which of several steps are left to do."""
+"""Reports which of several steps are pending."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ensure
-short_description: Several actions in one task, of which only those run that have something to do
+short_description: Apply a list of files, packages, users and units in one task
 version_added: 0.3.0
 author:
   - The lvs.ha_web authors (@lvs)
 description:
-  - Files, directories and units of a role are mostly as they shall be. This asks the host once about all of them, in
-    place of one to three calls for each, and then runs Ansible's own actions for what differs, in the order of steps.
-  - All but kernel parameters is written by these actions, with their check before a file is replaced, their check mode
-    and their differences.
-  - What is changed is on the disk before a unit is enabled, started or reloaded, and when the task ends.
-  - A file is taken for done when it is a regular file of the same content, mode, owner and group. Labels of
-    SELinux and attributes of file systems are not compared.
-  - A unit is taken for done when it is active, enabled and masked as wished, and systemd has read its files since they
-    changed. Where it has not, it does, also before a restart or a reload. One that is not there is neither active nor
-    enabled.
+  - Queries the host once about all steps, instead of one to three times for each. Then it runs Ansible's own actions,
+    with their validation, check mode and diff, in order for the steps that differ.
+  - Changes are synced to disk before a unit is enabled, started or reloaded, and when the task ends.
+  - A file is up to date if it is a regular file with the same content, mode, owner and group. SELinux labels and file
+    system attributes are not compared.
+  - A unit is up to date if it is active, enabled and masked as declared. A missing unit counts as inactive and
+    disabled. If its files have changed, C(daemon-reload) runs first, also before a restart or a reload.
 options:
   role:
     description:
-      - The role whose steps these are, as an item of O(lvs.ha_web.found#module:roles). It needs a C(name), and what
-        commands, daemons and packages create. All that the steps change is added, and written down before they do.
-      - A file with C(ha-web) in its path is the role's own. Of any other a copy is kept.
-      - Files then belong to root with mode C(0644), and directories with C(0755), unless a step says otherwise. Users
-        are the system's, without a shell. Packages start no daemon. The copy of a C(src) that ends in a slash is a step
-        for each file.
+      - The role that owns the steps, as an item of O(lvs.ha_web.found#module:roles). Give its C(name), and what
+        commands, daemons and packages create. What the steps change is added, and recorded before the first change.
+      - A file with C(ha-web) in its path belongs to the role. Any other file is backed up.
+      - Also sets defaults. Files get owner root and mode C(0644), directories C(0755). Users are system users without a
+        shell. Packages start no daemon. A copy whose C(src) ends in a slash becomes one step for each file.
     type: dict
     version_added: 0.4.0
   present:
-    description: Where it is false, so is O(steps[].present) of all files and units.
+    description: V(false) sets O(steps[].present=false) for all files and units.
     type: bool
     default: true
     version_added: 0.4.0
   reload:
-    description: Where it is false, units are not reloaded, but named in RV(unread).
+    description: With V(false), units are not reloaded but listed in RV(unread).
     type: bool
     default: true
     version_added: 0.4.0
   audit:
-    description:
-      - Changes nothing, and returns in RV(said) how the host differs from the steps of a role. Its value is what else
-        the role asks of the audit.
+    description: Change nothing, and return the differences in RV(said). The value is the role's further audit checks.
     type: dict
     version_added: 0.4.0
   steps:
-    description:
-      - What to do. Each is an action, and what else is named below.
+    description: The steps. Each has one action, and any of the other keys.
     type: list
     elements: dict
     required: true
     suboptions:
       template:
-        description: As M(ansible.builtin.template).
+        description: Arguments of M(ansible.builtin.template).
         type: dict
       copy:
-        description: As M(ansible.builtin.copy).
+        description: Arguments of M(ansible.builtin.copy).
         type: dict
       file:
-        description: As M(ansible.builtin.file).
+        description: Arguments of M(ansible.builtin.file).
         type: dict
       systemd_service:
-        description: As M(ansible.builtin.systemd_service).
+        description: Arguments of M(ansible.builtin.systemd_service).
         type: dict
       apt:
-        description: As M(ansible.builtin.apt).
+        description: Arguments of M(ansible.builtin.apt).
         type: dict
         version_added: 0.4.0
       user:
-        description: As M(ansible.builtin.user). With C(force=false), one that is there stays as it is.
+        description: Arguments of M(ansible.builtin.user). With C(force=false), an existing user is not changed.
         type: dict
         version_added: 0.4.0
       group:
-        description: As M(ansible.builtin.group). With C(force=false), one that is there stays as it is.
+        description: Arguments of M(ansible.builtin.group). With C(force=false), an existing group is not changed.
         type: dict
         version_added: 0.4.0
       sysctl:
-        description:
-          - Sets the kernel parameters in C(values), now and in C(sysctl_file). Other lines of the file stay.
+        description: Sets the kernel parameters in C(values), at once and in C(sysctl_file), whose other lines stay.
         type: dict
         version_added: 0.4.0
       present:
-        description: Where it is false, the path is removed, or the unit is stopped and disabled before all other steps.
+        description: With V(false), the path is removed, or the unit is stopped and disabled before all other steps.
         type: bool
         default: true
         version_added: 0.4.0
       read_by:
-        description:
-          - A unit or several that read the file. One that runs is reloaded after the last step, if the file is newer
-            than its last reload. So what a run has written before it was cut short is read in the next.
+        description: One or more units that read the file. A running unit is reloaded after the last step if the file is
+          newer than its last reload, so the next run finishes what an interrupted one began.
         type: raw
         version_added: 0.4.0
       restarts:
-        description: As O(steps[].read_by), for units that read it only when they start.
+        description: Like O(steps[].read_by), for units that need a restart.
         type: raw
         version_added: 0.4.0
       watch:
-        description: Of a unit, folders in which others write too. It is reloaded when anything there has changed.
+        description: For a unit, directories that others write to as well. It is reloaded if anything there has changed.
         type: raw
         version_added: 0.5.0
       status:
-        description: Of a unit, a command that fails where its work has been undone. Then the unit is reloaded.
+        description: For a unit, a command that fails if the unit's work has been undone. The unit is then reloaded.
         type: str
         version_added: 0.4.0
       purge:
-        description:
-          - Of a directory, a pattern of files that are removed after the last step, unless a step names them. V(**)
-            also looks into its folders.
+        description: For a directory, a pattern of files to remove after the last step, unless a step names them. V(**)
+          includes subdirectories.
         type: str
         version_added: 0.4.0
       keep:
-        description: Files of the directory that O(steps[].purge) leaves alone.
+        description: Files that O(steps[].purge) does not remove.
         type: list
         elements: str
         version_added: 0.4.0
       diff:
-        description: Where it is false, the difference is hidden, and the words of a failure are not.
+        description: V(false) hides the diff, but not error messages.
         type: bool
         default: true
         version_added: 0.4.0
       each:
         description:
-          - A list, for each item of which the step is taken. In arguments, C({item}) stands for the item, and
-            C({item[key]}) for what it has there; templates see it as C(item).
-          - A loop of the task would ask the host for each item.
+          - Repeats the step for each item, without a task loop's query for each. Templates see the variable C(item).
+          - C({item}) and C({item[key]}) are replaced in the step's arguments and keys, also within lists and mappings.
+            An argument that is only C({item[key]}) is omitted if that is null. All other braces stay, doubled ones too.
+          - Nothing is replaced in the item's own text, in O(steps[].vars), or in a step without O(steps[].each).
+          - Ansible expands Jinja first, so text from a variable cannot be told from text in the step. If a value may
+            contain C({item}), pass it in the item.
         type: list
         elements: raw
       vars:
-        description: Variables of O(steps[].template), besides those of the task.
+        description: Additional variables for O(steps[].template).
         type: dict
       secret:
-        description: Shows neither the difference nor the words of a failure.
+        description: Hides the diff and the action's error message.
         type: bool
         default: false
       when:
-        description: Leaves the step out where it is false.
+        description: V(false) skips the step.
         type: bool
         default: true
       wanted:
-        description: For the action plugin alone, which gives it to the module.
+        description: Set by the action plugin.
         type: dict
       checksum:
-        description: For the action plugin alone, which gives it to the module.
+        description: Set by the action plugin.
         type: str
 attributes:
   action:
     description: Renders templates on the controller.
     support: full
   check_mode:
-    description: Says what would change.
+    description: Reports what would change.
     support: full
   diff_mode:
-    description: Shows the differences of all steps that are no secret.
+    description: Shows the diff of each step that is not secret.
     support: full
 extends_documentation_fragment:
   - lvs.ha_web.platform.linux
 """
 
 EXAMPLES = r"""
-- name: Write the unit and its settings, and run it
+- name: Configure and start the shop
   lvs.ha_web.ensure:
     steps:
       - file: {path: /etc/shop, state: directory, mode: "0755"}
@@ -178,20 +171,27 @@ EXAMPLES = r"""
 
 RETURN = r"""
 changed_names:
-  description: Paths and units that have been changed, in the order of the steps.
+  description: The changed paths, units, packages, users and groups, in the order of the steps.
   returned: success
   type: list
   elements: str
   sample: [/etc/shop/shop.conf]
+changes:
+  description: The same changes in words.
+  returned: success
+  type: list
+  elements: str
+  sample: [write file /etc/shop/shop.conf, reload unit shop]
+  version_added: 0.5.0
 unread:
-  description: The units that are left to be reloaded, with O(reload=false).
+  description: The units that still need a reload, with O(reload=false).
   returned: success
   type: list
   elements: str
   sample: [shop]
   version_added: 0.4.0
 said:
-  description: What the role says to P(lvs.ha_web.audit_questions#filter). It may hold secrets.
+  description: The role's input for P(lvs.ha_web.audit_questions#filter). It may contain secrets.
   returned: with O(audit)
   type: dict
   version_added: 0.4.0
@@ -212,13 +212,13 @@ _STEP = {
     "secret": {"type": "bool", "default": False, "no_log": False},
     "each": {"type": "list", "elements": "raw"},
     "keep": {"type": "list", "elements": "str"},
-    # Of secrets as well, and some can be guessed.
+    # The checksum of a short secret would give it away.
     "checksum": {"type": "str", "no_log": True},
 }
 
 
 def main() -> None:
-    """Write down what the role finds, and say of each step whether it is done; or set kernel parameters."""
+    """Record the role's previous state and report the state of each step, or set kernel parameters."""
     module = AnsibleModule(
         argument_spec={
             "steps": {"type": "list", "elements": "dict", "required": True, "options": _STEP},

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Carries out the steps that a host says are left, and has units read what is new."""
+"""Runs the steps that are pending on a host, then reloads the units whose files have changed."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ _SETTINGS = "/etc"
 
 
 class FailedError(Exception):
-    """An action has failed, or the question to the host."""
+    """An action, or the query of the host, has failed."""
 
     def __init__(self, result: Result) -> None:
         super().__init__()
@@ -39,7 +39,7 @@ class Applier:
     """
 
     def __init__(self, ask: Callable[[], list[Result]], do: Callable[[Step], Result], check: bool) -> None:
-        self.result: Result = {"changed_names": [], "unread": [], "diff": []}
+        self.result: Result = {"changed_names": [], "changes": [], "unread": [], "diff": []}
         self._ask, self._do, self._check = ask, do, check
         self._enabled: list[str] = []
         # Whether systemd has to read the files of its units, and whether it just has.
@@ -48,7 +48,7 @@ class Applier:
         self._unsaved = {_SETTINGS}
 
     def apply(self, steps: Sequence[Step], reload: bool) -> None:
-        """Do what is left, in order. Without ``reload``, units that have something to read are only named.
+        """Do what is left, in order. Without ``reload``, units that need a reload are only listed.
 
         Raises:
             FailedError: at the first step that fails.
@@ -62,7 +62,7 @@ class Applier:
                 self._enable([one.name for one, its in zip(units, answers[place:]) if its.get("disabled")])
             changed = not answer["done"] and self._step(step, answer)
             if changed:
-                self.result["changed_names"].append(step.name)
+                self._report(step)
             for name in answer.get("readers" if changed else "unread", ()):
                 stale[name] = "restarted" if name in step.restarts else stale.get(name, "reloaded")
             if answer.get("lapsed") or answer.get("outdated"):
@@ -72,8 +72,8 @@ class Applier:
                 answers = self._ask()
         for step in strays(steps, answers):
             self._run(step)
-            self.result["changed_names"].append(step.name)
-        self._tell_systemd()
+            self._report(step)
+        self._daemon_reload()
         stopped = [step.name for step in steps if step.arguments.get("state") == "stopped"]
         self._refresh({name: state for name, state in stale.items() if name not in stopped}, reload)
         if self.result["changed_names"] or self.result["unread"]:
@@ -90,7 +90,7 @@ class Applier:
         if step.kind == "unit":
             self._behind |= bool(answer.get("reload")) and not self._fresh
             self._save()
-            self._tell_systemd()
+            self._daemon_reload()
             if step.name in self._enabled:
                 self._unit(step)
                 return True
@@ -116,13 +116,18 @@ class Applier:
                 self.result["unread"].append(name)
             else:
                 self._save()
-                self._unit(Step("systemd_service", {"name": name, "state": state}))
-                self.result["changed_names"].append(name)
+                step = Step("systemd_service", {"name": name, "state": state})
+                self._unit(step)
+                self._report(step)
+
+    def _report(self, step: Step) -> None:
+        self.result["changed_names"].append(step.name)
+        self.result["changes"].append(step.title)
 
     def _enable(self, units: list[str]) -> None:
-        """Have units start at boot, all at once: one by one, systemd would read all its files again for each.
+        """Enable units in one call: one by one, each would cost a daemon-reload.
 
-        Where that fails, whose fault it is comes out when each has its turn.
+        If that fails, the step of the faulty unit reports it.
         """
         self._save()
         if not self._check and not self._systemctl("enable", "--no-reload", "--", *units).get("failed"):
@@ -135,7 +140,7 @@ class Applier:
         if not verb:
             self._run(step)
         elif not self._check and (done := self._systemctl(verb, "--", step.name)).get("failed"):
-            raise FailedError({"msg": f"{step.name}: {done.get('stderr') or done.get('msg')}"})
+            raise FailedError({"msg": f"Could not {step.title}: {done.get('stderr') or done.get('msg')}"})
 
     def _save(self) -> None:
         """Wait until what has been changed is on the disk."""
@@ -143,7 +148,7 @@ class Applier:
             done = self._do(Step("command", {"argv": ["sync", "--file-system", "--", *sorted(self._unsaved)]}))
             if done.get("failed"):
                 reason = done.get("stderr") or done.get("msg")
-                raise FailedError({"msg": f"The disk has not taken the changes: {reason}. Mend it, and run again."})
+                raise FailedError({"msg": f"Could not sync changes to disk: {reason}. Fix the disk and run again."})
         self._unsaved = set()
 
     def _note_unsaved(self, step: Step) -> None:
@@ -155,11 +160,11 @@ class Applier:
                 self._unsaved = {one for one in self._unsaved if not f"{one}/".startswith(f"{path}/")}
             self._unsaved.add(os.path.dirname(path) or ".")
 
-    def _tell_systemd(self) -> None:
+    def _daemon_reload(self) -> None:
         if self._behind and not self._check:
             done = self._systemctl("daemon-reload")
             if done.get("failed"):
-                raise FailedError(done)
+                raise FailedError({**done, "msg": f"Could not reload systemd: {done.get('stderr') or done.get('msg')}"})
             self._behind, self._fresh = False, True
 
     def _systemctl(self, *words: str) -> Result:
@@ -168,8 +173,8 @@ class Applier:
     def _run(self, step: Step) -> bool:
         done = self._do(step)
         if done.get("failed"):
-            shown = {"msg": "its words are hidden, as it handles a secret"} if step.secret else done
-            raise FailedError({**shown, "msg": f"{step.name}: {shown.get('msg', 'failed')}"})
+            shown = {"msg": "the error is hidden, because the step handles a secret"} if step.secret else done
+            raise FailedError({**shown, "msg": f"Could not {step.title}: {shown.get('msg', 'failed')}"})
         if step.diff and not step.secret:
             diff = done.get("diff") or []
             self.result["diff"] += diff if isinstance(diff, list) else [diff]

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What site would change, as a role says it to the audit: _audit/node.py has the form."""
+"""What site would change, as a role's audit result. _audit/node.py describes the format."""
 
 from __future__ import annotations
 
@@ -31,6 +31,7 @@ def said(
         "known": [step.name for step in steps if step.present],
         "files": files,
         "units": [step.name for step in steps if _started(step)],
+        "kept": [step.name for step in steps if step.status],
         "sysctls": {name: value for step in steps for name, value in parameters(step).items()},
         "problems": [*problems, *more.get("problems", ())],
     }

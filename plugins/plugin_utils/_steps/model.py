@@ -26,8 +26,8 @@ ACTIONS = {
 _FLAGS = ("diff", "present", "secret", "when")
 _MORE = (*_FLAGS, "each", "keep", "purge", "read_by", "restarts", "status", "vars", "watch")
 _OF_ROOT = {"owner": "root", "group": "root"}
-# What a role need not say.
-_USUAL: dict[str, dict[str, Any]] = {
+# Defaults for the steps of a role.
+_DEFAULTS: dict[str, dict[str, Any]] = {
     "template": {**_OF_ROOT, "mode": "0644"},
     "copy": {**_OF_ROOT, "mode": "0644"},
     "directory": {**_OF_ROOT, "mode": "0755"},
@@ -36,17 +36,21 @@ _USUAL: dict[str, dict[str, Any]] = {
     "user": {"system": True, "shell": "/usr/sbin/nologin", "home": "/nonexistent", "create_home": False},
     "group": {"system": True},
 }
+# {item} or {item[key]}, with a format as in str.format, but not {{item}}. {item.key} matches so that it is refused.
+_PLACEHOLDER = re.compile(r"(?!(?<=\{)\{[^{}]*\}\})\{item(\[[^\]{}]+\]|\.\w+)*(![rsa])?(:[\w<>^.]+)?\}")
+_TITLES = {"apt": "install packages", "sysctl": "set kernel parameters in", "absent": "remove"}
+_VERBS = {"started": "start", "stopped": "stop", "reloaded": "reload", "restarted": "restart", "absent": "remove"}
 
 
 class StepError(ValueError):
-    """A step that nobody can carry out; the text names it and the remedy."""
+    """An invalid step; the message names it and the remedy."""
 
 
 @dataclass(frozen=True)
 class Step:
     """An action with its arguments, and the other keys that the module documents; ``variables`` are its ``vars``.
 
-    ``if_new`` are further arguments for a path that is missing: what a role leaves open, no umask shall decide.
+    ``if_new`` are further arguments for a path that is missing: the umask must not decide what a role leaves open.
     """
 
     action: str
@@ -81,8 +85,16 @@ class Step:
         return {"template": "file", "copy": "file", "systemd_service": "unit"}.get(self.action, self.action)
 
     @property
+    def title(self) -> str:
+        """What it does, for results and errors: "write file /etc/a", "restart unit nginx"."""
+        verb = _VERBS.get(self.arguments.get("state", ""), "write" if self.action in ("template", "copy") else "set up")
+        if self.kind == "apt" and verb == "remove":
+            return f"remove packages {self.name}"
+        return f"{_TITLES.get(self.kind, f'{verb} {self.kind}')} {self.name}"
+
+    @property
     def runs(self) -> bool:
-        """Whether it is a unit that shall run, now or at boot."""
+        """Whether it is a unit that should run, now or at boot."""
         given = self.arguments
         return self.kind == "unit" and (given.get("state", "stopped") != "stopped" or bool(given.get("enabled")))
 
@@ -91,15 +103,15 @@ def steps(arguments: Mapping[str, Any]) -> list[Step]:
     """Return the steps of a task, without those whose ``when`` is false. Units that go come before their files.
 
     Raises:
-        StepError: one is not what a step is.
+        StepError: a step is invalid.
     """
     unknown = sorted(set(arguments) - {"steps", "role", "present", "reload", "audit"})
     declared = arguments.get("steps")
     if unknown or not isinstance(declared, list):
         raise StepError(f"ensure takes steps, a list, and not {', '.join(unknown) or 'nothing'}.")
-    usual = _USUAL if "role" in arguments or "audit" in arguments else {}
-    read = [step for number, one in enumerate(declared, 1) for step in _read(number, one, usual)]
-    if usual:
+    defaults = _DEFAULTS if "role" in arguments or "audit" in arguments else {}
+    read = [step for number, one in enumerate(declared, 1) for step in _read(number, one, defaults)]
+    if defaults:
         read = [replace(one, if_new={"mode": "0755"}) if one.kind == "directory" else one for one in read]
     if not arguments.get("present", True):
         read = [replace(step, present=False) for step in read if step.kind != "directory"]
@@ -109,7 +121,7 @@ def steps(arguments: Mapping[str, Any]) -> list[Step]:
 
 def tree(step: Step, source: str) -> Iterator[Step]:
     """Yield a step for each folder and file that the copy of a folder makes, but for Python's caches."""
-    folders = {**_USUAL["directory"], "state": "directory"}
+    folders = {**_DEFAULTS["directory"], "state": "directory"}
     for folder, below, files in os.walk(source):
         below[:] = sorted(set(below) - {"__pycache__"})
         there = os.path.normpath(os.path.join(step.name, os.path.relpath(folder, source)))
@@ -139,25 +151,28 @@ def unit(name: str) -> str:
     return name if whole else f"{name}.service"
 
 
-def _read(number: int, declared: Any, usual: Mapping[str, Mapping[str, Any]]) -> Iterator[Step]:
+def _read(number: int, declared: Any, defaults: Mapping[str, Mapping[str, Any]]) -> Iterator[Step]:
     action = _action(number, declared)
     if not declared.get("when", True):
         return
     arguments = declared[action]
-    if not isinstance(arguments, Mapping) or arguments.get(ACTIONS[action]) in (None, ""):
+    if not isinstance(arguments, Mapping):
         raise StepError(f"step {number}, {action}, has no {ACTIONS[action]}.")
-    arguments = {**usual.get(arguments.get("state", "") if action == "file" else action, {}), **arguments}
+    arguments = {**defaults.get(arguments.get("state", "") if action == "file" else action, {}), **arguments}
     if "each" not in declared:
-        yield _step(action, arguments, declared)
+        yield _step(number, action, arguments, declared)
         return
     if not isinstance(declared["each"], list):
         raise StepError(f"step {number}: each is {declared['each']!r}, and must be a list.")
-    for item in declared["each"]:
+    keys = {key: value for key, value in declared.items() if key not in (action, "each", "vars")}
+    for place, item in enumerate(declared["each"], 1):
         try:
-            filled, more = ({key: _filled(one[key], item) for key in one} for one in (arguments, declared))
-        except (LookupError, ValueError, AttributeError) as error:
-            raise StepError(f"step {number}: {arguments[ACTIONS[action]]!r} cannot be filled with {item!r}.") from error
-        yield _step(action, filled, {**more, "vars": {**(declared.get("vars") or {}), "item": item}})
+            filled, more = _filled([arguments, keys], item)
+        except KeyError as error:
+            # The item is not shown: it may hold a private key.
+            remedy = "Write {item} or {item[key]}, with a key that every item has."
+            raise StepError(f"step {number}: item {place} of each has no {error.args[0]}. {remedy}") from None
+        yield _step(number, action, filled, {**more, "vars": {**(declared.get("vars") or {}), "item": item}})
 
 
 def _action(number: int, declared: Any) -> str:
@@ -176,7 +191,9 @@ def _action(number: int, declared: Any) -> str:
     return actions[0]
 
 
-def _step(action: str, arguments: Mapping[str, Any], declared: Mapping[str, Any]) -> Step:
+def _step(number: int, action: str, arguments: Mapping[str, Any], declared: Mapping[str, Any]) -> Step:
+    if arguments.get(ACTIONS[action]) in (None, ""):
+        raise StepError(f"step {number}, {action}, has no {ACTIONS[action]}.")
     more = {key: declared[key] for key in ("secret", "diff", "present", "status", "purge") if key in declared}
     more |= {key: _several(declared.get(key)) for key in ("read_by", "restarts", "keep", "watch")}
     # Null counts as not given, as for Ansible's own actions.
@@ -185,7 +202,7 @@ def _step(action: str, arguments: Mapping[str, Any], declared: Mapping[str, Any]
 
 
 def _undone(step: Step) -> Iterator[Step]:
-    """Yield what takes a step back. Packages and users stay, and so do the kernel's parameters until the next boot."""
+    """Yield the step that undoes one. Packages and users stay, and so do the kernel's parameters until the next boot."""
     if step.runs:
         yield replace(step, arguments={"name": step.name, "state": "stopped", "enabled": False}, status="", watch=())
     elif step.kind in ("file", "directory", "link", "absent", "sysctl"):
@@ -193,10 +210,24 @@ def _undone(step: Step) -> Iterator[Step]:
 
 
 def _filled(value: Any, item: Any) -> Any:
+    """Replace placeholders in one pass, so the item's own text is never searched. KeyError names one that fails."""
+
+    def replacement(found: re.Match[str]) -> str:
+        try:
+            return found[0].format(item=item)
+        except (LookupError, ValueError, TypeError, AttributeError):
+            raise KeyError(found[0]) from None
+
+    if isinstance(value, list):
+        return [filled for one in value if (filled := _filled(one, item)) is not None or one is None]
+    if isinstance(value, Mapping):
+        return {_filled(key, item): _filled(one, item) for key, one in value.items()}
     if not isinstance(value, str):
         return value
-    alone = re.fullmatch(r"\{item\[([a-z_]+)\]\}", value)
-    return None if alone and item[alone[1]] is None else value.format(item=item)
+    alone = re.fullmatch(r"\{item\[(\w+)\]\}", value)
+    if alone and isinstance(item, Mapping) and item.get(alone[1], "") is None:
+        return None
+    return _PLACEHOLDER.sub(replacement, value)
 
 
 def _several(names: Any) -> tuple[str, ...]:

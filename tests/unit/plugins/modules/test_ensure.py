@@ -67,7 +67,7 @@ def ran(here: Path, *arguments: str, word: str = "hello") -> dict[str, Any]:
     }
     done = subprocess.run(command, cwd=REPO, env=environment, capture_output=True, text=True, check=False)
     said = json.loads(done.stdout[done.stdout.index("{") :])
-    result: dict[str, Any] = said["plays"][0]["tasks"][0]["hosts"]["localhost"]
+    result: dict[str, Any] = said["plays"][0]["tasks"][-1]["hosts"]["localhost"]
     return result
 
 
@@ -89,6 +89,7 @@ def made(here: Path) -> dict[str, Any]:
 def test_all_is_made_and_then_left_alone(here: Path, made: dict[str, Any]) -> None:
     assert (here / "out/b").read_text() == "# Ansible managed\nhello 4 1\nhello 4 2\n"
     assert [(here / "out" / name).stat().st_mode & 0o777 for name in ("a", "secret", "c")] == [0o640, 0o600, 0o644]
+    assert made["changes"][:2] == [f"set up directory {here}/out", f"write file {here}/out/a"]
     assert "hello 3 2" in json.dumps(made["diff"])
     assert "is secret" not in json.dumps(made)
 
@@ -124,9 +125,83 @@ def test_what_somebody_has_changed_is_put_right(here: Path) -> None:
 def test_a_file_that_fails_its_check_replaces_nothing(here: Path) -> None:
     failed = ran(here, word="bye")
     assert failed["failed"]
-    assert failed["msg"].startswith(f"{here}/out/a: failed to validate")
+    assert failed["msg"].startswith(f"Could not write file {here}/out/a: failed to validate")
     assert "hello 3 1" in (here / "out/a").read_text()
     assert (here / "out/secret").read_text() == "hello is secret"
+
+
+def play(folder: Path, *tasks: dict[str, Any], **variables: str) -> None:
+    variables["ansible_python_interpreter"] = "{{ ansible_playbook_python }}"
+    local = {"hosts": "localhost", "connection": "local", "gather_facts": False}
+    (folder / "play.yml").write_text(json.dumps([{**local, "vars": variables, "tasks": tasks}]))
+
+
+def test_templates_are_rendered_as_the_action_template_writes_them(tmp_path: Path) -> None:
+    texts = {
+        "plain": ("{{ ansible_managed }} {{ template_path }} {{ template_destpath }} {{ own }} é\\n\n\n", {}),
+        "sub/includes": ("{% include 'beside' %}{% include 'plain' %}{{ 'a\\tb' }}", {}),
+        "sub/beside": ("  {% if true %}\nx\n  {% endif %}\n", {"trim_blocks": "no", "lstrip_blocks": True}),
+        "header": ("#jinja2: trim_blocks: False\n{% if true %}\nx{% endif %}\n", {}),
+        "other": ("<< word >> {{ x }}\n", {"variable_start_string": "<<", "variable_end_string": ">>"}),
+        "windows": ("a\nb\n", {"newline_sequence": "\\r\\n", "output_encoding": "utf-16-le"}),
+        "list": ("{{ [1, 'a', none] }}", {}),
+        "number": ("{{ 1 }}\n", {}),
+        "nothing": ("{{ none }}", {}),
+        "empty": ("", {}),
+    }
+    (tmp_path / "templates/sub").mkdir(parents=True)
+    steps = []
+    for name, (text, options) in texts.items():
+        (tmp_path / "templates" / name).write_text(text)
+        arguments = {"src": name, "dest": f"{tmp_path}/{Path(name).name}.out", "validate": "true %s", **options}
+        steps.append({"template": arguments, "vars": {"own": 1}})
+    steps[1]["vars"]["ansible_managed"] = "ours"
+    play(tmp_path, {"lvs.ha_web.ensure": {"steps": steps}}, {"lvs.ha_web.ensure": {"steps": steps, "audit": {}}})
+    rendered = {file["path"]: file["content"].encode() for file in ran(tmp_path)["said"]["files"]}
+    assert rendered == {path: Path(path).read_bytes() for path in (step["template"]["dest"] for step in steps)}
+    assert (tmp_path / "includes.out").read_text().count("ours") == 1
+
+
+def test_an_audit_runs_no_action_that_could_write(tmp_path: Path) -> None:
+    """As if a release of ansible-core had an action template that writes without the action copy."""
+    (tmp_path / "action_plugins").mkdir()
+    (tmp_path / "action_plugins/template.py").write_text(
+        "from ansible.plugins.action import ActionBase\n"
+        "class ActionModule(ActionBase):\n"
+        "    def run(self, tmp=None, task_vars=None):\n"
+        "        open(self._task.args['dest'], 'w').close()\n"
+        "        return {'changed': True}\n"
+    )
+    (tmp_path / "a.j2").write_text("a")
+    play(
+        tmp_path, {"lvs.ha_web.ensure": {"steps": [{"template": {"src": "a.j2", "dest": "{{ here }}/a"}}], "audit": {}}}
+    )
+    assert [one["subject"] for one in ran(tmp_path)["said"]["problems"]] == [f"{tmp_path}/a"]
+    assert not (tmp_path / "a").exists()
+
+
+def test_a_template_that_cannot_be_rendered_is_named(tmp_path: Path) -> None:
+    (tmp_path / "a.j2").write_text("{{ nowhere }}")
+    play(tmp_path, {"lvs.ha_web.ensure": {"steps": [{"template": {"src": "a.j2", "dest": "{{ here }}/a"}}]}})
+    message = ran(tmp_path)["msg"]
+    assert f"Could not write file {tmp_path}/a" in message
+    assert "'nowhere' is undefined" in message
+
+
+@pytest.mark.parametrize(
+    ("roles", "audited"),
+    [
+        (None, True),
+        ({"nginx": {"kept": [], "sysctls": {}}, "other": {}}, False),
+        ({"firewall": {"kept": ["ha-web-firewall"], "sysctls": {}}}, True),
+        ({"nfs": {"kept": [], "sysctls": {"fs.leases-enable": "0"}}}, True),
+    ],
+)
+def test_ha_web_keep_is_audited_where_it_has_something_to_keep(tmp_path: Path, roles: Any, audited: bool) -> None:
+    audit = {"ansible.builtin.import_role": {"name": "lvs.ha_web.packages", "tasks_from": "audit"}}
+    play(tmp_path, audit, {"ansible.builtin.debug": {"msg": "{{ __packages_audit.said.units }}"}})
+    variables = json.dumps({} if roles is None else {"audit_roles": roles})
+    assert ran(tmp_path, "--extra-vars", variables)["msg"] == ["ha-web-keep"] * audited
 
 
 RUNS = {"LoadState": "loaded", "ActiveState": "active", "UnitFileState": "enabled", "NeedDaemonReload": "no"}

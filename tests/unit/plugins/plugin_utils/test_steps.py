@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.audit import said
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.footprint import footprint
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.model import Step, StepError, flushed, steps
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.questions import wanted
@@ -45,7 +46,9 @@ def test_steps_in_their_order_without_those_that_are_off() -> None:
         ([{"file": {"path": "/a"}}, {"template": {"src": "a"}}], "step 2, template, has no dest."),
         ([{"template": FILE, "when": "yes"}], "step 1: when is 'yes', and must be true or false."),
         ([{"template": FILE, "each": "ab"}], "step 1: each is 'ab', and must be a list."),
-        ([{"file": {"path": "/{item[x]}"}, "each": [{}]}], "step 1: '/{item[x]}' cannot be filled with {}."),
+        ([{"file": {"path": "/{item[x]}"}, "each": [{}]}], "step 1: item 1 of each has no {item[x]}."),
+        ([{"file": {"path": "/{item.x}"}, "each": [{"x": 1}]}], "has no {item.x}. Write {item} or {item[key]}"),
+        ([{"file": {"path": "{item[x]}"}, "each": [{"x": None}]}], "step 1, file, has no path."),
         ("x", "ensure takes steps, a list, and not nothing."),
     ],
 )
@@ -53,6 +56,42 @@ def test_what_is_no_step_is_refused_by_its_number(declared: Any, words: str) -> 
     with pytest.raises(StepError) as refusal:
         steps({"steps": declared})
     assert words in str(refusal.value)
+
+
+@pytest.mark.parametrize(
+    ("written", "item", "expected"),
+    [
+        ("server { listen 80; }", "a", "server { listen 80; }"),
+        ("a {{b}} {{item}} {items} {item: 1} {} { ${HOME}", "a", "a {{b}} {{item}} {items} {item: 1} {} { ${HOME}"),
+        ('{"name": {item}}', "a", '{"name": a}'),
+        ("{item[a][0]}-{item[n]:03d}", {"a": ["x"], "n": 7}, "x-007"),
+        ("{item[a]} {item[b]}", {"a": "{item[b]} {{x}} {", "b": 1}, "{item[b]} {{x}} { 1"),
+        (["{item}", 1, {"{item}.key": ["{item}"]}], "a", ["a", 1, {"a.key": ["a"]}]),
+    ],
+)
+def test_only_placeholders_are_replaced(written: Any, item: Any, expected: Any) -> None:
+    (step,) = steps({"steps": [{"copy": {"dest": "/a", "content": written}, "each": [item]}]})
+    assert step.arguments["content"] == expected
+
+
+def test_placeholders_are_replaced_in_lists_of_units_but_not_in_data() -> None:
+    item = {"unit": "a", "other": None, "text": "{item[missing]}"}
+    declared = {"template": FILE, "read_by": ["{item[unit]}", "{item[other]}"], "vars": {"x": "{item}"}, "each": [item]}
+    (step,) = steps({"steps": [declared]})
+    assert (step.read_by, step.variables) == (("a",), {"x": "{item}", "item": item})
+
+
+def test_a_refusal_does_not_show_the_item() -> None:
+    with pytest.raises(StepError) as refusal:
+        steps({"steps": [{"copy": {"dest": "{item[path]}"}, "each": [{"key": "s3cret"}]}]})
+    assert "s3cret" not in str(refusal.value)
+
+
+def test_the_audit_lists_the_units_that_have_a_status() -> None:
+    declared = [{"systemd_service": {"name": "a", "state": "started"}, "status": "true"}]
+    for present, expected in ((True, ["a"]), (False, [])):
+        read = steps({"steps": declared, "present": present})
+        assert said({}, read, [None], [{"done": True}])["kept"] == expected
 
 
 def test_other_arguments_are_refused() -> None:
@@ -175,7 +214,7 @@ def test_all_that_steps_change_is_written_down() -> None:
 
 
 @pytest.mark.parametrize(
-    ("validate", "said"),
+    ("validate", "output"),
     [
         ("cat %s", "new"),
         ("dd status=none if=%s", "new"),
@@ -183,12 +222,12 @@ def test_all_that_steps_change_is_written_down() -> None:
         (None, ""),
     ],
 )
-def test_a_flushed_file_is_validated_as_before(tmp_path: Path, validate: str | None, said: str) -> None:
+def test_a_flushed_file_is_validated_as_before(tmp_path: Path, validate: str | None, output: str) -> None:
     file = tmp_path / "a file"
     file.write_text("new")
     (step,) = steps({"steps": [{"template": {**FILE, "validate": validate}}]})
     command = shlex.split(flushed(step).arguments["validate"] % file)
-    assert subprocess.run(command, capture_output=True, text=True, check=True).stdout == said
+    assert subprocess.run(command, capture_output=True, text=True, check=True).stdout == output
     file.unlink()
     assert "sync: " in subprocess.run(command, capture_output=True, text=True, check=False).stderr
 
