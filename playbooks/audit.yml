@@ -19,8 +19,7 @@
   environment: {TMPDIR: /dev/shm}
   vars:
     audit_node: "{{ ha_web_topology.nodes[inventory_hostname] | default({'roles': [], 'exports': []}) }}"
-    audit_keeper: "{{ audit_node.roles | intersect(['ipvsadm', 'realserver']) or audit_node.exports
-      or ha_web_firewall | default(false) | bool }}"
+    audit_roles: {}
     # Nothing is installed, so nothing need be known of packages.
     packages_installed: {}
   tasks:
@@ -42,7 +41,7 @@
 
     - name: Audit each role
       ansible.builtin.include_tasks: tasks/audit_role.yml
-      loop: "{{ audit_node.roles + (['packages'] if audit_keeper else []) }}"
+      loop: "{{ audit_node.roles + ['packages'] }}"
       loop_control:
         loop_var: audit_role
 

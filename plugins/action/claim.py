@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The controller's half of the module claim: it knows this run, and which runs of its machine have ended."""
+"""The action of the module claim: identifies this run, and detects ended runs on the same controller."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ class ActionModule(ActionBase):
             result = self._execute_module("lvs.ha_web.claim", given, task_vars=task_vars)
         self._remove_tmp_path(remote_shell(self._connection).tmpdir)
         if result.get("failed"):
-            # A broken director keeps nobody from deploying.
+            # A broken director must not block a deployment.
             host, why = self._task.delegate_to, result.get("msg", "")
             return {"changed": False, "warnings": [f"This run's claim on {host} was not updated: {why}"]}
         if holder := result.get("holder"):

@@ -10,7 +10,7 @@ class ModuleDocFragment:
     DOCUMENTATION = r"""
 attributes:
   platform:
-    description: Where it runs.
+    description: Supported platforms.
     support: full
     platforms: posix
 """
@@ -18,7 +18,7 @@ attributes:
     LINUX = r"""
 attributes:
   platform:
-    description: Where it runs.
+    description: Supported platforms.
     support: full
     platforms: linux
 """

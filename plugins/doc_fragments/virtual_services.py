@@ -10,7 +10,7 @@ class ModuleDocFragment:
     DOCUMENTATION = r"""
 options:
   virtual_services:
-    description: Those of the topology.
+    description: The topology's virtual services.
     type: list
     elements: dict
     required: true

@@ -3,25 +3,17 @@
 ---
 DOCUMENTATION:
   name: footprint
-  short_description: All that a role may change, by its steps
+  short_description: Everything that a role's steps may change
   version_added: 0.4.0
   author: The lvs.ha_web authors (@lvs)
-  description: Steps that cannot be known yet are left out. M(lvs.ha_web.ensure) writes them down in their turn.
+  description: Steps with undefined variables are left out. M(lvs.ha_web.ensure) records them when it runs them.
   positional: lists
   options:
-    _input:
-      description: As O(lvs.ha_web.ensure#module:role).
-      type: dict
-      required: true
-    lists:
-      description: Its steps, or several lists of them by name.
-      type: raw
-      required: true
+    _input: {description: "As O(lvs.ha_web.ensure#module:role).", type: dict, required: true}
+    lists: {description: "The steps, or several lists of steps by name.", type: raw, required: true}
 
 EXAMPLES: |
   result: "{{ {'name': 'shop'} | lvs.ha_web.footprint(shop_steps) }}"
 
 RETURN:
-  _value:
-    description: An item of O(lvs.ha_web.found#module:roles).
-    type: dict
+  _value: {description: "An item of O(lvs.ha_web.found#module:roles).", type: dict}

@@ -67,7 +67,7 @@ def _differs(*words: str) -> Answer:
 
 
 def _absent(wanted: Wanted) -> Answer:
-    return _differs("is there, and nobody has declared it") if os.path.lexists(wanted["path"]) else _differs()
+    return _differs("exists, but is not declared") if os.path.lexists(wanted["path"]) else _differs()
 
 
 def _path(wanted: Wanted, checksum: str | None) -> Answer:
@@ -76,7 +76,7 @@ def _path(wanted: Wanted, checksum: str | None) -> Answer:
         # As for the module file, a directory may lie elsewhere.
         found = os.stat(path, follow_symlinks=kind == "directory")
         if not _KINDS[kind](found.st_mode):
-            return _differs(f"is no {kind}")
+            return _differs(f"is not a {kind}")
         edited = bool(checksum) and hashlib.sha256(_bytes(path)).hexdigest() != checksum
     except OSError as error:
         return {**_differs(f"cannot be read: {error.strerror}"), "missing": True}
@@ -106,7 +106,7 @@ def _account(wanted: Wanted) -> Answer:
 
 
 def _compared(wanted: Wanted, **found: list[str]) -> Answer:
-    """Hold what is found, in all its spellings, against what is wanted of it."""
+    """Compare what is found, in all its spellings, with what is wanted."""
     wrong = [key for key, spellings in found.items() if key in wanted and wanted[key] not in spellings]
     return _differs(*(f"its {key} is {found[key][0]}, declared is {wanted[key]}" for key in wrong))
 
@@ -135,7 +135,7 @@ def _parameters(wanted: Wanted) -> Answer:
     at_boot, values = dict(re.findall(r"(?m)^\s*([^\s=]+)\s*=[ \t]*(.*?)\s*$", text)), wanted["values"]
     unwritten = [name for name in values if at_boot.get(name) != values[name]]
     unset = [name for name in values if name in unwritten or (parameter(name) or "").split() != values[name].split()]
-    words = [f"lacks the line '{name}={values[name]}', which holds at every boot" for name in unwritten]
+    words = [f"lacks the line '{name}={values[name]}', which sets it at boot" for name in unwritten]
     return {"done": not unset, "differs": words, "unset": unset}
 
 
@@ -155,7 +155,7 @@ def _units(names: Iterable[str], run: Run) -> dict[str, dict[str, str]]:
 
 
 def unit(wanted: Wanted, found: Properties) -> Answer:
-    """Hold what systemd says of a unit against what is wanted."""
+    """Compare a unit's properties with what is wanted."""
     load, file = found.get("LoadState", ""), found.get("UnitFileState", "")
     # One that was not there a moment ago is not looked for again.
     awaited = load == "not-found" and (wanted.get("active") or wanted.get("enabled") or wanted.get("anew"))

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What an audit has to know of a host, read at once."""
+"""Reads what an audit needs from a host, in one call."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ version_added: 0.3.0
 author:
   - The lvs.ha_web authors (@lvs)
 description:
-  - Reads what the playbook C(audit.yml) holds against the topology. One call takes the place of dozens of tasks.
+  - Reads what the playbook C(audit.yml) compares with the topology. One call replaces dozens of tasks.
   - Changes nothing, as long as O(commands) do not.
   - Its action plugin also measures the host's clock against the controller's, by the shortest of several requests.
 options:
@@ -28,13 +28,12 @@ options:
     elements: path
     default: []
   certificates:
-    description: Configuration files of nginx, also by patterns of the shell, whose certificates are returned, without
-      their keys.
+    description: nginx configuration files, or globs. Their certificates are returned, without keys.
     type: list
     elements: path
     default: []
   units:
-    description: Units of systemd.
+    description: systemd units.
     type: list
     elements: str
     default: []
@@ -44,7 +43,7 @@ options:
     elements: str
     default: []
   commands:
-    description: Commands for the shell that only look. Each gets half a minute.
+    description: Read-only shell commands. Each times out after 30 seconds.
     type: list
     elements: str
     default: []
@@ -69,7 +68,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 files:
-  description: What O(files) are, in their order; without RV(ignore:content) where one cannot be read.
+  description: The O(files), in order. An unreadable one has no RV(ignore:content).
   returned: success
   type: list
   elements: dict
@@ -80,7 +79,7 @@ values:
   type: dict
   sample: {/var/lib/ha-web/track/director/standby: "0"}
 certificates:
-  description: What the configuration names, in PEM; empty where it cannot be read.
+  description: The configured certificates in PEM format; empty if unreadable.
   returned: success
   type: list
   elements: dict
@@ -97,7 +96,7 @@ sysctls:
   type: dict
   sample: {net.ipv4.conf.all.arp_ignore: "1"}
 commands:
-  description: What O(commands) said, in their order.
+  description: The results of O(commands), in order.
   returned: success
   type: list
   elements: dict
@@ -109,19 +108,19 @@ addresses:
   elements: dict
   sample: [{interface: eth0, address: 192.0.2.21}]
 default_interfaces:
-  description: Where default routes of IPv4 lead.
+  description: The interfaces of the IPv4 default routes.
   returned: success
   type: list
   elements: str
   sample: [eth0]
 mounts:
-  description: What is mounted by NFS, GlusterFS or CephFS.
+  description: NFS, GlusterFS and CephFS mounts.
   returned: success
   type: list
   elements: dict
   sample: [{source: "192.0.2.31:/media", path: /srv/media}]
 room:
-  description: What a file can still be written with on the file system of C(/var/lib), bytes and whether it takes any.
+  description: The free bytes on the file system of C(/var/lib), and whether it is read-only.
     RV(ignore:others) has the same by path for C(/var/log), C(/etc), C(/tmp) and the folders shared by NFS, where they
     lie on other file systems.
   returned: success
@@ -133,13 +132,13 @@ kernel:
   type: str
   sample: 6.1.0-13-amd64
 ntp_synchronised:
-  description: Whether the kernel's clock is kept by NTP; none where nobody can tell.
+  description: Whether the kernel's clock is synchronised by NTP; null if unknown.
   returned: success
   type: bool
   sample: true
 clock:
-  description: How many seconds the host's clock is ahead of the controller's, and how wrong that may be, which is half
-    of the request's round trip. None where the host could not be asked.
+  description: How many seconds the host's clock is ahead of the controller's, and the margin of error, half the
+    round trip. Null if the measurement failed.
   returned: success
   type: dict
   sample: {offset: 0.004, error: 0.021}
@@ -236,7 +235,7 @@ def _said(command: list[str]) -> tuple[int, str]:
             check=False,
         )
     except subprocess.TimeoutExpired:
-        return 124, f"no end within {_PATIENCE} s"
+        return 124, f"timed out after {_PATIENCE} s"
     except OSError as error:
         return 127, str(error.strerror)
     return done.returncode, done.stdout.decode("utf-8", "replace").strip()

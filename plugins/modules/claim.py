@@ -14,12 +14,12 @@ author:
   - The lvs.ha_web authors (@lvs)
 description:
   - Internal to the playbooks; it may change in any release.
-  - A claim ends when it is given up or not renewed for ten minutes.
+  - A claim ends when it is released or not renewed for ten minutes.
   - Where the director cannot record it, the task warns, and returns no RV(holder).
   - For runs of the same controller it also ends with its process.
 options:
   state:
-    description: Whether to take or renew the claim, or to give it up.
+    description: Whether to take or renew the claim, or to release it.
     type: str
     choices: [present, absent]
     default: present
@@ -31,13 +31,13 @@ options:
     type: str
 attributes:
   action:
-    description: Knows this run, and which others have ended.
+    description: Identifies this run, and detects runs that have ended.
     support: full
   check_mode:
-    description: Claims nothing, and is kept out by nobody.
+    description: Takes no claim, and ignores that of another run.
     support: full
   diff_mode:
-    description: Shows none.
+    description: Shows no diff.
     support: none
 extends_documentation_fragment:
   - lvs.ha_web.platform.linux

@@ -2,38 +2,37 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What roles found on a node."""
+"""Records and restores the state of a node before a role changed it."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: found
-short_description: Write down what a role finds on a node, and put it back
+short_description: Record a node's state before a role changes it, and restore it
 version_added: 0.3.0
 author:
   - The lvs.ha_web authors (@lvs)
 description:
-  - Before its first change a role writes down in C(/var/lib/ha-web/found) what it is about to change, with copies of
-    the files that it is going to replace. When it leaves, all of it comes back.
+  - Before its first change a role records in C(/var/lib/ha-web/found) what it is about to change, with copies of
+    the files that it is going to replace. Uninstalling the role restores all of it.
   - The roles of this collection use it; see the entry point C(uninstall) of each.
 requirements:
   - Debian or a relative of it, with systemd; root
 options:
   state:
     description:
-      - With V(recorded), what is not yet in a role's record is looked at and added. What is there stays.
-      - With V(restored), the node becomes what the roles found, and their records go. A role that has neither a record
-        nor left traces is passed over.
+      - With V(recorded), missing entries are added to a role's record. Existing entries are kept.
+      - With V(restored), the recorded state is restored and the records are deleted. A role without a record or
+        traces is skipped.
     type: str
     choices: [recorded, restored]
     default: recorded
   key:
-    description: What tells these O(roles) from others, such as a hash. It is written down with the record.
+    description: An identifier of these O(roles), such as a hash. It is stored in the record.
     type: str
     default: ""
   roles:
-    description:
-      - What roles may change. They are given up in this order, their packages all at once.
+    description: What each role may change. Roles are restored in this order, and their packages removed together.
     type: list
     elements: dict
     required: true
@@ -43,68 +42,67 @@ options:
         type: str
         required: true
       packages:
-        description:
-          - What it installs. Those that were missing go, with what they alone brought, but for what others need.
+        description: Packages that it installs. New ones are removed with their dependencies, unless others need them.
         type: list
         elements: str
         default: []
       owns:
         description:
-          - Paths, also patterns, that nobody else writes; directories with all that is in them. Units among them are
+          - Paths or globs that only this role writes; directories with their contents. Units among them are
             stopped first.
-          - Of the form C({path, holding}) it is only files that hold these words.
+          - The form C({path, holding}) matches only files that contain the text C(holding).
         type: list
         elements: raw
         default: []
       marks:
-        description: Where one of these is, or one of O(roles[].owns), the role was here before. Of the same form.
+        description: Like O(roles[].owns), further paths that show an earlier deployment of the role.
         type: list
         elements: raw
         default: []
       replaces:
-        description: Files, also patterns, that may be others'. They are copied into the record.
+        description: Files or globs that may belong to others. They are backed up in the record.
         type: list
         elements: str
         default: []
       directories:
-        description: Directories that it creates. They are removed where nothing is in them.
+        description: Directories that it creates. They are removed if empty.
         type: list
         elements: str
         default: []
       units:
-        description: Units of others that it starts, stops, enables or masks.
+        description: Other packages' units that it starts, stops, enables or masks.
         type: list
         elements: str
         default: []
       sysctl:
-        description: Kernel parameters that it sets, with the values they have where nobody sets them.
+        description: Kernel parameters that it sets, with their default values.
         type: dict
         default: {}
       users:
-        description: Users that it creates, or its packages. They go when all of its packages do.
+        description: Users that it or its packages create. They are removed if all its packages are.
         type: list
         elements: str
         default: []
       groups:
-        description: Groups that it creates, or its packages.
+        description: Groups that it or its packages create.
         type: list
         elements: str
         default: []
 attributes:
   check_mode:
-    description: Says what would be done.
+    description: Reports what would be done.
     support: full
   diff_mode:
     description: Lists what is done.
     support: full
   platform:
-    description: Where it runs.
+    description: Supported platforms.
     support: full
     platforms: debian
 """
 
 EXAMPLES = r"""
-- name: Remember what was there before
+- name: Record the state before installing nginx
   lvs.ha_web.found:
     roles:
       - name: nginx
@@ -112,7 +110,7 @@ EXAMPLES = r"""
         replaces: [/etc/nginx/nginx.conf]
         units: [nginx.service]
 
-- name: Leave the node as it was found
+- name: Restore the recorded state
   lvs.ha_web.found:
     state: restored
     roles:
@@ -127,7 +125,7 @@ changes:
   elements: str
   sample: [stop nginx.service, put back /etc/nginx/nginx.conf]
 left:
-  description: What stays although a role brought it or may have, and why.
+  description: What was not removed although a role may have added it, and why.
   returned: success
   type: list
   elements: str
@@ -138,7 +136,7 @@ installed:
   type: list
   elements: str
 recorded:
-  description: The keys of all records that there are now.
+  description: The keys of the remaining records.
   returned: when O(state=restored)
   type: list
   elements: str
@@ -180,7 +178,7 @@ def _recorded(module: AnsibleModule, run: node.Run) -> dict[str, object]:
         spec, records = model.Spec.of(values), node.records()
         was = records[spec.name].text() if spec.name in records else ""
         if record.look(spec, module.params["key"], records, run, write=not module.check_mode).text() != was:
-            changes.append(f"remember what {spec.name} found")
+            changes.append(f"record the state before {spec.name}")
     return _result(changes, [])
 
 

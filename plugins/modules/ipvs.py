@@ -13,15 +13,15 @@ version_added: 0.2.0
 author:
   - The lvs.ha_web authors (@lvs)
 description:
-  - Makes virtual services, their destinations, the connection synchronisation daemons and the time-outs of IPVS (the
-    Linux Virtual Server) in the kernel what is declared, with the fewest changes. What is right is not touched.
-  - Speaks to the kernel itself, by netlink. It needs neither C(ipvsadm) nor any library on the host.
-  - Everything declared is checked before anything is changed, and all mistakes are told at once.
-  - With O(state=present), what is not said of a service or destination that exists stays as it is. Defaults are for
-    what is made, and with O(state=exact) for all.
-  - The words of C(ipvsadm), keepalived and ldirectord are taken as well, in capitals too.
-  - Capacity is added before it is taken away. Where the kernel refuses one thing, the rest of the same service waits,
-    other services are finished, the result says what was done and what was not, and the next run begins with that.
+  - Manages the virtual services, destinations, connection sync daemons and time-outs of IPVS (Linux Virtual Server),
+    with the fewest changes.
+  - Uses netlink directly. It needs neither C(ipvsadm) nor any library on the host.
+  - All arguments are validated before the first change, and all errors are reported together.
+  - With O(state=present), omitted settings of an existing service or destination are kept. Defaults apply to new
+    ones, and with O(state=exact) to all.
+  - The keywords of C(ipvsadm), keepalived and ldirectord are accepted too, in any case.
+  - Capacity is added before any is removed. If the kernel refuses an operation, the rest of that service is left for
+    the next run, and other services are finished. The result lists both.
   - The table lasts until the next boot. The role P(lvs.ha_web.ipvsadm#role) also restores it then.
   - A service that keepalived manages belongs to keepalived. Two writers of one service undo each other's work.
 options:
@@ -54,9 +54,9 @@ options:
         type: str
       scheduler_flags:
         description:
-          - What the scheduler does beyond that. V(sh-fallback) and V(mh-fallback) choose another destination for one
-            without weight, V(sh-port) and V(mh-port) reckon with the client's port.
-          - V(flag-1), V(flag-2) and V(flag-3) are such choices of other schedulers, by number.
+          - V(sh-fallback) and V(mh-fallback) choose another destination for one with weight 0. V(sh-port) and
+            V(mh-port) include the client's port in the hash.
+          - V(flag-1), V(flag-2) and V(flag-3) are flags of other schedulers, by number.
         type: list
         elements: str
         choices: [sh-fallback, sh-port, mh-fallback, mh-port, flag-1, flag-2, flag-3]
@@ -92,15 +92,15 @@ options:
             type: str
             required: true
           port:
-            description: The service's port if not given. Only V(nat) leads to another one. Of a firewall mark's it
-              has no effect.
+            description: The service's port if not given. Only V(nat) leads to another one. Ignored with a
+              firewall mark.
             type: int
           forwarding:
             description:
               - V(dr) is direct routing, the server answers the client itself (C(ipvsadm --gatewaying)).
               - V(nat) changes addresses, the answers come back through the director (C(ipvsadm --masquerading)).
-              - V(tun) packs packets into a tunnel (C(ipvsadm --ipip)), also to an address of the other family.
-              - Not given it is V(dr), or V(nat) where the port is another one than the service's.
+              - V(tun) encapsulates packets (C(ipvsadm --ipip)), also to an address of the other family.
+              - The default is V(dr), or V(nat) if the port differs from the service's.
             type: str
           weight:
             description: Its share of new connections, 0 to 65535, V(1) if not given. V(0) gets none and keeps those it
@@ -113,33 +113,31 @@ options:
             description: Connections below which it gets new ones again after it was full. Not above the upper one.
             type: int
           tunnel_type:
-            description: Of V(tun). Plain IP in IP, generic UDP encapsulation, or GRE; V(ipip) if not given.
+            description: For V(tun). Plain IP in IP, generic UDP encapsulation, or GRE; V(ipip) if not given.
             type: str
             choices: [ipip, gue, gre]
           tunnel_port:
             description: The port that the server receives V(gue) at. Required with it.
             type: int
           tunnel_checksum:
-            description: Of the tunnel's packets. V(csum) for V(gue) and V(gre), V(remcsum), which is remote checksum
+            description: The tunnel's checksum. V(csum) for V(gue) and V(gre), V(remcsum), which is remote checksum
               offload, for V(gue); V(none) if not given.
             type: str
             choices: [none, csum, remcsum]
   state:
     description:
-      - V(present), what is declared exists so; nothing is removed.
-      - V(absent), what is declared does not exist. Of a service with O(services[].destinations), these alone go.
-      - V(removed), the declared services do not exist, whatever destinations are declared with them. It takes back what
-        M(lvs.ha_web.ipvs_info) has read.
-      - V(exact), what is declared exists so, and nothing else of the declared services or in O(scope) does. No service
-        outside is touched.
-      - V(drained), what is declared and exists gets no new connections, its weight is 0, and has O(drain_timeout) to
-        finish those it has. All else of it stays, nothing is added or removed. Whoever raises a weight while it waits
-        is undone.
+      - V(present) adds and updates what is declared, and removes nothing.
+      - V(absent) removes what is declared. If a service has O(services[].destinations), only these are removed.
+      - V(removed) removes the declared services, with or without destinations, such as those that
+        M(lvs.ha_web.ipvs_info) returns.
+      - V(exact) also removes other destinations of the declared services, and other services in O(scope).
+      - V(drained) sets the weight of the declared, existing destinations to 0 and waits up to O(drain_timeout) for
+        their connections. Nothing else changes. A weight that is raised meanwhile is set to 0 again.
     type: str
     choices: [present, absent, removed, exact, drained]
     default: present
   scope:
-    description: With O(state=exact), whose services are removed when they are not declared. All of O(services) must lie
+    description: With O(state=exact), the range in which undeclared services are removed. All of O(services) must lie
       in it. Not given, it is the declared services alone, so that only destinations are removed.
     type: dict
     suboptions:
@@ -153,9 +151,9 @@ options:
         elements: int
   sync_daemons:
     description:
-      - The daemons that tell other directors of connections (V(master)) or listen to them (V(backup)), one of each.
+      - The daemons that send connections to other directors (V(master)) or receive them (V(backup)), one of each.
       - With O(state=exact), one that is not in the list is stopped. Not given, they are left alone.
-      - The kernel cannot change a daemon. It is stopped and started anew.
+      - The kernel cannot change a daemon. It is stopped and started again.
     type: list
     elements: dict
     suboptions:
@@ -188,17 +186,17 @@ options:
     type: dict
     suboptions:
       tcp:
-        description: Of established TCP connections.
+        description: For established TCP connections.
         type: int
       tcp_fin:
-        description: Of TCP connections after a FIN. C(ipvsadm) and keepalived call it C(tcpfin).
+        description: For TCP connections after a FIN. C(ipvsadm) and keepalived call it C(tcpfin).
         type: int
         aliases: [tcpfin]
       udp:
-        description: Of UDP.
+        description: For UDP.
         type: int
   allow:
-    description: What may be done. Differences that would need something else stay, and RV(withheld) names them.
+    description: The allowed operations. Others are skipped and listed in RV(withheld).
     type: list
     elements: str
     choices: [add, update, remove]
@@ -210,8 +208,8 @@ options:
     default: false
   drain_timeout:
     description:
-      - Seconds that a destination gets to finish its active connections before it is removed. Its weight is taken
-        first. It is removed when the last connection has ended, or when the time is over. V(0) removes at once.
+      - Seconds that a destination gets to finish its active connections before it is removed. Its weight is set
+        to 0 first. It is removed when the last connection has ended, or when the time is over. V(0) removes at once.
       - With O(state=drained), how long the module waits at most; it goes on when there has been no active connection
         for a second, and warns of what is left. V(0) does not wait.
     type: int
@@ -225,7 +223,7 @@ attributes:
       thresholds, daemons and time-outs, which that leaves out.
     support: full
   idempotent:
-    description: A second run sends the kernel questions only.
+    description: A second run only reads.
     support: full
 seealso:
   - module: lvs.ha_web.ipvs_info
@@ -248,7 +246,7 @@ EXAMPLES = r"""
           - address: 192.0.2.22
             weight: 3
 
-- name: Just these services on this VIP, whatever was there; connections of what goes get a minute
+- name: Keep only these services on the VIP, and drain the rest for a minute
   lvs.ha_web.ipvs:
     state: exact
     scope:
@@ -262,7 +260,7 @@ EXAMPLES = r"""
           - {address: 192.0.2.21, forwarding: nat, port: 8443, upper_threshold: 5000, lower_threshold: 4000}
           - {address: 192.0.2.22, forwarding: nat, port: 8443}
 
-- name: One server out of a service, the others untouched
+- name: Remove one server from a service
   lvs.ha_web.ipvs:
     state: absent
     services:
@@ -271,7 +269,7 @@ EXAMPLES = r"""
         destinations:
           - address: 192.0.2.22
 
-- name: No new connections for one server, and a minute for those it has
+- name: Drain one server for up to a minute
   lvs.ha_web.ipvs:
     state: drained
     drain_timeout: 60
@@ -281,7 +279,7 @@ EXAMPLES = r"""
         destinations:
           - address: 192.0.2.22
 
-- name: HTTP and HTTPS together by a mark of the firewall, tunnelled to servers far away
+- name: Balance by firewall mark, tunnelled to remote servers
   lvs.ha_web.ipvs:
     services:
       - fwmark: 1
@@ -291,7 +289,7 @@ EXAMPLES = r"""
         destinations:
           - {address: 198.51.100.7, forwarding: tun, tunnel_type: gue, tunnel_port: 6080, tunnel_checksum: csum}
 
-- name: Tell the other director of connections, and forget idle ones after five minutes
+- name: Synchronise connections with the other director, and expire idle ones after five minutes
   lvs.ha_web.ipvs:
     sync_daemons:
       - {state: master, interface: eth0, sync_id: 51}
@@ -302,7 +300,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 operations:
-  description: What was done, or would be in check mode, in its order and in the words of C(ipvsadm). Each was one
+  description: What was done, or would be in check mode, in order and in C(ipvsadm) syntax. Each was one
     message to the kernel.
   returned: when the kernel was asked
   type: list
@@ -325,7 +323,7 @@ failed_operations:
   elements: dict
   contains:
     operation:
-      description: In the words of C(ipvsadm).
+      description: In C(ipvsadm) syntax.
       type: str
       sample: -a -t 10.9.1.1:80 -r 10.9.2.9:80 -g -w 1
     item:
@@ -368,7 +366,7 @@ drained:
       type: float
       sample: 3.0
     active_connections:
-      description: How many were left when O(drain_timeout) was over. What was removed then has cut them.
+      description: How many were left when O(drain_timeout) was over. Removing the destination broke them.
       type: int
       sample: 0
 rules:
@@ -401,7 +399,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._problems import report
 
 
 class Module(AnsibleModule):  # type: ignore[misc]
-    """Tells all that Ansible finds wrong with the arguments, and not the first of it alone."""
+    """Reports all argument errors, not only the first."""
 
     def fail_json(self, msg: str, **result: Any) -> None:
         """End with an error."""

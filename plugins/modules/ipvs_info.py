@@ -13,10 +13,9 @@ version_added: 0.2.0
 author:
   - The lvs.ha_web authors (@lvs)
 description:
-  - Returns virtual services, destinations, connection synchronisation daemons, time-outs and figures of IPVS (the Linux
-    Virtual Server) from the kernel of the host.
-  - RV(services), RV(sync_daemons) and RV(timeouts) are what M(lvs.ha_web.ipvs) takes; given back to it unchanged, they
-    change nothing.
+  - Returns virtual services, destinations, connection synchronisation daemons, time-outs and statistics of IPVS (the
+    Linux Virtual Server) from the kernel of the host.
+  - RV(services), RV(sync_daemons) and RV(timeouts) can be passed to M(lvs.ha_web.ipvs) as they are.
   - It shows what the kernel holds, also what M(lvs.ha_web.ipvs) would refuse to declare.
 options:
   statistics:
@@ -40,7 +39,7 @@ EXAMPLES = r"""
   ansible.builtin.debug:
     msg: "{{ lvs1_table.rules }}"
 
-- name: Put it back as it was
+- name: Restore the table
   lvs.ha_web.ipvs:
     state: exact
     services: "{{ lvs1_table.services }}"
@@ -92,7 +91,7 @@ timeouts:
   type: dict
   sample: {tcp: 900, tcp_fin: 120, udp: 300}
 rules:
-  description: The table in the words of C(ipvsadm). C(ipvsadm --restore) makes the same of an empty one.
+  description: The table as input for C(ipvsadm --restore).
   returned: success
   type: list
   elements: str
@@ -102,7 +101,7 @@ rules:
     - -a -t 192.0.2.100:80 -r 192.0.2.23:80 -g -w 1
     - --set 900 120 300
 statistics:
-  description: What each service and each of its destinations has done. Newer kernels sum it up every two seconds.
+  description: Counters of each service and destination. Newer kernels update them every two seconds.
   returned: O(statistics=true)
   type: list
   elements: dict
@@ -112,7 +111,7 @@ statistics:
       type: str
       sample: 10.9.0.1:80/tcp
     destinations:
-      description: The same figures for each destination, which RV(ignore:destination) names, and its
+      description: The same counters for each destination, which RV(ignore:destination) names, and its
         RV(ignore:active_connections), RV(ignore:inactive_connections) and RV(ignore:persistent_connections) now.
       type: list
       elements: dict
@@ -122,12 +121,12 @@ statistics:
       type: int
       sample: 7
     connections_per_second:
-      description: Connections in a second, of late; likewise C(packets_in_per_second), C(packets_out_per_second),
+      description: The current connection rate; likewise C(packets_in_per_second), C(packets_out_per_second),
         C(bytes_in_per_second) and C(bytes_out_per_second).
       type: int
       sample: 2
 version:
-  description: Of IPVS in the kernel.
+  description: The kernel's IPVS version.
   returned: success
   type: str
   sample: 1.2.1

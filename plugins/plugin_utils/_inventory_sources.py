@@ -7,18 +7,21 @@ from __future__ import annotations
 
 import codecs
 import os
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
 import yaml
+from ansible import context
+from ansible.errors import AnsibleFilterError
 from ansible.utils.path import unfrackpath
 
-from ..module_utils._problems import Problem
+from ..module_utils._problems import Problem, report
 from ._ansible_private import ignored_in_inventory, inventory_sources
 
 _YAML = (".yml", ".yaml", ".json")
 _UTF16 = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
+_ONLY_LISTING = ("syntax", "listtasks", "listtags")
 _SAVE = "Save it as UTF-8 without a byte order mark."
 
 
@@ -29,22 +32,30 @@ class _Defect(NamedTuple):
 
 _NO_HOST = _Defect(
     "has no host that Ansible could read.",
-    "Write hosts into the groups directors and web. If they are there, Ansible's warnings above say what is wrong.",
+    "Add hosts to the groups directors and web. If you have, Ansible's warnings above say what is wrong.",
 )
+
+
+def all_hosts(groups: Mapping[str, Sequence[str]], sources: Sequence[str]) -> str:
+    """Return the pattern all, or fail if there is no host: Ansible would skip every play and succeed."""
+    if not groups["all"] and not any(context.CLIARGS.get(option) for option in _ONLY_LISTING):
+        found = [problem for source in sources for problem in without_hosts(source)]
+        raise AnsibleFilterError(report(found, "the inventory", "there is no host, and nothing was done"))
+    return "all"
 
 
 def without_hosts(source: str) -> list[Problem]:
     """Return what is wrong with a source of which Ansible has no host."""
     path = Path(source)
     if "," in source:
-        found = {source: _Defect("names no host.", "Write their names, with commas between.")}
+        found = {source: _Defect("names no host.", "List the host names, separated by commas.")}
     elif not path.exists():
-        remedy = f"Write the path of your inventory. If {path.name} is a host, write a comma behind it: -i {path.name},"
-        found = {source: _Defect("is not there.", remedy)}
+        remedy = f"Give the path of your inventory. If {path.name} is a host, add a comma: -i {path.name},"
+        found = {source: _Defect("does not exist.", remedy)}
     else:
         found = {str(file): _defect(file) or _NO_HOST for file in _files(path)}
     if not found:
-        found = {source: _Defect("has no file that could be an inventory.", "Write hosts.yml there.")}
+        found = {source: _Defect("has no file that could be an inventory.", "Create hosts.yml there.")}
     return [Problem(f"inventory {name}", *defect) for name, defect in found.items()]
 
 
@@ -79,9 +90,9 @@ def _defect(file: Path) -> _Defect | None:
     try:
         content = file.read_bytes()
     except OSError as error:
-        return _Defect(f"cannot be read: {error.strerror}.", "Let the user who runs Ansible read it.")
+        return _Defect(f"cannot be read: {error.strerror}.", "Make it readable for the user who runs Ansible.")
     if not content.strip():
-        return _Defect("is empty.", "Write the hosts into it.")
+        return _Defect("is empty.", "Add the hosts to it.")
     if content.startswith(_UTF16):
         return _Defect("is written in UTF-16, which Ansible does not read.", _SAVE)
     try:
@@ -97,7 +108,7 @@ def _of_yaml(file: Path, content: bytes) -> _Defect | None:
         yaml.compose(content, Loader=yaml.SafeLoader)
     except yaml.MarkedYAMLError as error:
         line = error.problem_mark.line + 1 if error.problem_mark else 1
-        return _Defect(f"line {line} is no YAML: {error.problem}.", "Mend it. YAML is indented by spaces, not by tabs.")
+        return _Defect(f"line {line} is not valid YAML: {error.problem}.", "Fix it. Indent with spaces, not tabs.")
     return None
 
 
@@ -109,5 +120,5 @@ def _of_others(file: Path, content: bytes) -> _Defect | None:
     except yaml.YAMLError:
         return None
     if is_mapping and file.suffix:
-        return _Defect("is YAML, which Ansible reads only where the name says so.", f"Name it {file.stem}.yml.")
+        return _Defect("is YAML, but its extension is not one of YAML.", f"Name it {file.stem}.yml.")
     return None

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Variables that nobody reads, though they seem meant for the collection. Somebody may use them: these are warnings."""
+"""Warnings about unused variables that seem meant for the collection. Other code may use them, so none is an error."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ def misspelt(names: Iterable[str]) -> Iterator[str]:
     """Yield a sentence for each."""
     for name in names:
         if near := _meant(name):
-            yield f"{name} is no variable of lvs.ha_web. Did you mean {near}?"
+            yield f"{name} is not a variable of lvs.ha_web. Did you mean {near}?"
 
 
 @cache

@@ -212,7 +212,7 @@ REFUSALS = {
     "a netmask that is none": (
         Operation("add", SIX._replace(port=81), None, WLC6._replace(persistence_timeout=1, persistence_netmask="129")),
         errno.EINVAL,
-        "no such thing",
+        "rejects these settings",
     ),
     "a daemon on no interface": (Operation("add", None, None, MASTER._replace(interface="hw9")), errno.ENODEV, "hw9"),
     "the end of no daemon": (Operation("remove", None, None, MASTER), errno.ESRCH, "does not run"),

@@ -65,7 +65,7 @@ def table(cluster: Cluster) -> list[Drift]:
             f"ipvsadm -a {service} -r {stranger} -g -w 1 && ipvsadm -E {service} -s rr",
             f"ipvsadm -d {service} -r {stranger}; ipvsadm -E {service} -s {scheduler}",
             [
-                ("lvs2", stranger, "in the kernel with weight 1, and nobody has declared it"),
+                ("lvs2", stranger, "in the kernel with weight 1, but not declared"),
                 ("lvs2", cluster.endpoint, f"scheduler rr in the kernel, {scheduler} declared"),
                 ("lvs2", "(web3)", "not in the kernel: failed its health check"),
             ],
@@ -75,7 +75,7 @@ def table(cluster: Cluster) -> list[Drift]:
             KEEPALIVED,
             f"sed -i 's/^    priority .*/    priority 77/' {KEEPALIVED}",
             ("lvs2", KEEPALIVED, "is 'priority 77', declared is 'priority "),
-            ("lvs2", "keepalived", f"has not read {KEEPALIVED} since it was written"),
+            ("lvs2", "keepalived", f"has not loaded {KEEPALIVED} since it changed"),
         ),
         Drift("web1", arp.format(0), arp.format(1), [("web1", "arp_ignore eth0", "effective 0, must be 1 or 2")]),
         Drift(
@@ -92,7 +92,7 @@ def table(cluster: Cluster) -> list[Drift]:
             [("lvs1", "ha-web-monitor", "is inactive")],
         ),
         edited("lvs1", SHOW, f"chmod 0775 {SHOW}", ("lvs1", SHOW, "its mode is 0775, declared is 0755")),
-        Drift("lvs1", f"touch {STRAY}", f"rm {STRAY}", [("lvs1", STRAY, "nobody has declared it")]),
+        Drift("lvs1", f"touch {STRAY}", f"rm {STRAY}", [("lvs1", STRAY, "exists, but is not declared")]),
         edited("web1", NGINX, f"echo '# by hand' >> {NGINX}", ("web1", NGINX, "'# by hand', declared is the end")),
     ]
 
@@ -115,7 +115,7 @@ def invalid(cluster: Cluster) -> list[Drift]:
             f"ipvsadm -e {service} -r {web1} -g -w 1; ipvsadm -D -t {extra}",
             [
                 ("lvs1", f"{web1} (web1)", "weight 0 in the kernel, 1 declared (drained? no track file says so)"),
-                ("lvs1", extra, "in the kernel, and nobody has declared it"),
+                ("lvs1", extra, "in the kernel, but not declared"),
             ],
         ),
         edited(
@@ -138,7 +138,7 @@ def invalid(cluster: Cluster) -> list[Drift]:
             "web2",
             "nft insert rule inet ha_web input tcp dport 4711 accept",
             "systemctl reload ha-web-firewall",
-            [("web2", "firewall", "is not in force")],
+            [("web2", "firewall", "its settings are no longer in the kernel")],
         ),
     ]
 

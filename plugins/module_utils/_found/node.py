@@ -89,7 +89,7 @@ def keep(path: str, folder: str) -> Entry:
     """Copy a file into a record, and return what it is."""
     found = entry(path)
     if found is None:
-        raise RefusedError(f"{path} went away while it was looked at. Run again.")
+        raise RefusedError(f"{path} disappeared while it was being recorded. Run again.")
     if found["type"] == "file":
         copy = folder + path
         # As it may hold what only its reader may know.

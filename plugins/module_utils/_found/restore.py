@@ -158,7 +158,7 @@ class Restorer:
         if not os.path.isdir(path) or os.path.ismount(path):
             return
         if any(os.path.join(path, name) not in self._gone for name in os.listdir(path)):
-            self.left.append(f"{path}, with what is in it")
+            self.left.append(f"{path}, with its contents")
         elif self._run(["dpkg-query", "--search", path], False)[0] != 0:
             self._gone.add(path)
             if self._do(f"remove {path}"):
@@ -174,7 +174,7 @@ class Restorer:
                 except node.RefusedError as refused:
                     failures.append(str(refused))
         if failures:
-            raise node.RefusedError(f"{' '.join(failures)} All else is as it was found. Put it right, and run again.")
+            raise node.RefusedError(f"{' '.join(failures)} Everything else was restored. Fix this, and run again.")
 
     def _start_one(self, unit: str, was: Entry, now: Entry) -> None:
         if unit in self._shared_units:
@@ -222,7 +222,7 @@ class Restorer:
         for record in self._leaving:
             folder = f"{node.RECORDS}/{record.role}"
             self._gone.add(folder)
-            if os.path.isdir(folder) and self._do(f"forget what {record.role} found"):
+            if os.path.isdir(folder) and self._do(f"delete the record of {record.role}"):
                 shutil.rmtree(folder)
         if self._leaving:
             self._remove_shared(node.SHARED)

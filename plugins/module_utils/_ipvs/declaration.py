@@ -407,7 +407,9 @@ class _Reader:
         if not literal:
             return None
         if known_family not in ("", family(literal)):
-            self._problem(item, f"address {literal} is not {known_family}.", "Remove family: the address tells it.")
+            self._problem(
+                item, f"address {literal} is not {known_family}.", "Remove family: it follows from the address."
+            )
         if entry.get("port") is None:
             self._problem(item, "no port.", "Give it a port; 0 with a persistence_timeout stands for all ports.")
         port = self._integer(item, "port", entry.get("port"), PORTS, -1)
@@ -421,7 +423,7 @@ class _Reader:
         engine = self._choice(item, "persistence_engine", entry.get("persistence_engine"), ENGINES, "")
         one_packet = bool(entry.get("one_packet"))
         if one_packet and key.protocol not in ("", "udp"):
-            self._problem(item, f"one_packet with {key.protocol}.", "Only datagrams go alone: use protocol udp.")
+            self._problem(item, f"one_packet with {key.protocol}.", "It applies to datagrams only: use protocol udp.")
         if engine and key.protocol not in ("", "udp"):
             self._problem(item, f"persistence_engine {engine} with {key.protocol}.", "It reads UDP: use protocol udp.")
         return Settings(
@@ -467,7 +469,7 @@ class _Reader:
         entries = entry.get("destinations")
         if entries is None:
             if self._state == "exact":
-                self._problem(item, "no destinations.", "Write destinations: [] for a service that shall have none.")
+                self._problem(item, "no destinations.", "Write destinations: [] for a service without any.")
             return None
         destinations: Destinations = {}
         for index, one in enumerate(entries):
@@ -609,5 +611,5 @@ class _Reader:
                 self._problem(
                     service.item,
                     f"has destinations that are not {key.family}, and sync_daemons are declared.",
-                    "Remove the ones or the others: the kernel synchronises no connections between families.",
+                    "Remove either: the kernel synchronises no connections between families.",
                 )

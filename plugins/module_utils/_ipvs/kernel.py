@@ -90,7 +90,7 @@ class Kernel:
         try:
             self._socket = socket.socket(socket.AF_NETLINK, socket.SOCK_RAW | socket.SOCK_CLOEXEC, netlink.PROTOCOL)
         except OSError as error:
-            raise KernelError(f"The kernel opens no netlink socket: {error.strerror}.") from error
+            raise KernelError(f"Cannot open a netlink socket: {error.strerror}.") from error
         try:
             self._prepare()
             self._family = self._find_family()
@@ -233,7 +233,7 @@ class Kernel:
         try:
             self._socket.send(datagram)
         except OSError as error:
-            raise KernelError(f"The kernel takes no message: {error.strerror}.") from error
+            raise KernelError(f"Cannot send to the kernel: {error.strerror}.") from error
 
     def _receive(self) -> list[netlink.Message]:
         try:
@@ -241,7 +241,7 @@ class Kernel:
         except BlockingIOError as error:
             raise KernelError(f"The kernel did not answer within {PATIENCE} s.") from error
         except OSError as error:
-            raise KernelError(f"The kernel's answer is lost: {error.strerror}.") from error
+            raise KernelError(f"Cannot receive the kernel's answer: {error.strerror}.") from error
         with _readable():
             return list(netlink.messages(datagram))
 

@@ -62,7 +62,7 @@ def _reason(operation: Operation, error: int) -> tuple[str, str]:
         return f"the kernel has no scheduler {value.scheduler}{engine}", remedy
     if isinstance(value, Destination) and error == errno.EINVAL:
         return _invalid_destination(operation)
-    return "the kernel takes no such thing", "Compare it with ipvsadm -Ln, and look at the kernel's log."
+    return "the kernel rejects these settings", "Compare it with ipvsadm -Ln, and look at the kernel's log."
 
 
 def _invalid_destination(operation: Operation) -> tuple[str, str]:

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""All of a cluster: readings become findings."""
+"""Turns what was read on the nodes of a cluster into findings."""
 
 from __future__ import annotations
 
@@ -30,8 +30,8 @@ _TUNNELS = ("tunl0", "sit0", "gre0", "ip6tnl0", "ip6gre0")
 class Reading:
     """What was read of one node.
 
-    roles is what each role says of it, broken which of them could say nothing, and why; the rest are what modules
-    returned, empty where they did not run; deaf says why nobody could be heard; release is the distribution's.
+    roles has each role's audit result, broken the error of each role that failed; the rest are what modules
+    returned, empty where they did not run; deaf says why listening for VRRP failed; release is the distribution's.
     """
 
     unreachable: str = ""
@@ -127,21 +127,21 @@ class _Audit:
     def _node(self, name: str, reading: Reading) -> None:
         if name not in self._good:
             words = reading.unreachable or str(reading.read.get("msg") or "nothing could be read")
-            remedy = "Make it reachable: ansible -m ansible.builtin.ping has to work."
+            remedy = "Make the host reachable: ansible -m ansible.builtin.ping must succeed."
             if re.search("temporary directory|No space left|Read-only file system", words):
-                remedy += " If its disk is full or can only be read, add -e ansible_pipelining=true."
+                remedy += " If its disk is full or read-only, add -e ansible_pipelining=true."
             self._findings.append(Finding(name, "node", f"cannot be audited: {words.strip()}", remedy))
             return
         for role, error in reading.broken.items():
             # Without Ansible's account of where a filter has refused.
             words = re.sub(r"^.*filter plugin '\S+' failed: ", "", error)
-            remedy = "Run site.yml with --check: it stops there too."
+            remedy = "Run site.yml with --check to see the same error."
             self._findings.append(
                 Finding(name, f"role {role}", f"nothing to compare with: {words}", remedy, "rendered")
             )
         if reading.deaf:
-            words = f"nobody could be heard: {reading.deaf}"
-            self._findings.append(Finding(name, "VRRP", words, "Look at the interfaces of the router.", "cluster"))
+            words = f"cannot listen for adverts: {reading.deaf}"
+            self._findings.append(Finding(name, "VRRP", words, "Check the virtual router's interfaces.", "cluster"))
         self._keep(nodes.findings(name, self._said[name], reading.read))
         self._keep(
             nodes.clock(name, reading.read.get("clock"), reading.read["ntp_synchronised"], self._limits.clock_offset)
@@ -153,7 +153,7 @@ class _Audit:
         for one in found:
             left, names = _certificates.lasts(one["pem"], self._now)
             if left is None:
-                words, remedy = "is no certificate that can be read", "Look at the file; run site.yml."
+                words, remedy = "is not a readable certificate", "Check the file, and run site.yml."
                 self._findings.append(Finding(name, one["path"], words, remedy, "services"))
                 continue
             yield {"path": one["path"], "names": names, "days_left": round(left, 1)}
@@ -207,7 +207,7 @@ class _Audit:
             # Where systemd gave no answer, that is told of the unit, and the table is what counts.
             if reading.read["units"].get("keepalived", {}).get("ActiveState", "active") not in ("active", "reloading"):
                 if current:
-                    words = f"{len(current)} services are in the kernel, and keepalived does not run"
+                    words = f"{len(current)} services are in the kernel, but keepalived is not running"
                     self._findings.append(Finding(name, "IPVS", words, "Start keepalived.", "kernel"))
                 continue
             expected = _keepalived_table.read(content, CONFIGURATION)

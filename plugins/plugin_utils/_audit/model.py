@@ -7,8 +7,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-# What a finding is about: what stands on the node against what is declared, the kernel against what stands there,
-# daemons, what only several nodes together can have wrong, and all else.
+# What a finding compares: files with the declaration, the kernel with the files, daemons, several nodes, and the rest.
 ASPECTS = ("rendered", "kernel", "services", "cluster", "node")
 
 
@@ -23,7 +22,7 @@ class Finding(NamedTuple):
 
 
 class Note(NamedTuple):
-    """Something out of the ordinary that is as somebody wants it."""
+    """Something unusual but intended."""
 
     node: str
     subject: str

@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""One node: what the roles say it has, against what was read there.
+"""Compares what the roles declare for a node with what was read there.
 
-What a role says is a mapping, from its tasks/audit.yml; of each key a list, or a mapping where the key says so:
+A role's tasks/audit.yml returns a mapping. Each key has a list, except sysctls:
 
     known         all paths, units, users and packages that were compared
     files         path, content, secret (no line of it may be shown)
     units         name of one that must run; or a name alone
+    kept          units with a status command, for which the host needs ha-web-keep
     commands      subject, command, words, aspect, remedy: a finding where the command fails
     versions      name, command that says it
     sysctls       by parameter, its value
@@ -33,8 +34,8 @@ Said = dict[str, Any]
 _PASSWORD = re.compile(r"^(\s*auth_pass\s+).*")
 _LONGEST = 90
 _ROOM = 50 * 2**20  # bytes: a package, or some hours of a log
-_REFUSED = "Mend it by site.yml; until then no reload is possible."
-_AGAIN = "Run site.yml, with --check --diff first where you want to see more."
+_REFUSED = "Run site.yml to fix it; until then a reload fails."
+_AGAIN = "Run site.yml. For details, run it with --check --diff first."
 
 
 def merged(roles: Mapping[str, Mapping[str, Any]]) -> Said:
@@ -116,7 +117,7 @@ def _difference(wanted: str, found: str, secret: bool) -> str:
     right, wrong = wanted.splitlines(), found.splitlines()
     number = next((n for n, (a, b) in enumerate(zip(right, wrong)) if a != b), min(len(right), len(wrong)))
     if secret:
-        return f"differs from what is declared, from line {number + 1} on"
+        return f"differs from the declared content, from line {number + 1} on"
     return f"line {number + 1} is {_line(wrong, number)}, declared is {_line(right, number)}"
 
 
@@ -134,31 +135,31 @@ def _redacted(line: str) -> str:
 def _unit(node: str, wanted: Mapping[str, Any], found: Mapping[str, Any]) -> Iterator[Finding]:
     name = wanted["name"]
     if "ActiveState" not in found:
-        yield Finding(node, name, "no answer from systemd", f"Ask again: systemctl status {name}.", "services")
+        yield Finding(node, name, "no answer from systemd", f"Check with systemctl status {name}.", "services")
         return
     state = found["ActiveState"]
     if state not in ("active", "reloading"):
-        remedy = f"Look at journalctl -u {name}; start it: systemctl start {name}."
+        remedy = f"Check journalctl -u {name}, then run systemctl start {name}."
         yield Finding(node, name, f"is {state}", remedy, "services")
-    enabled = found.get("UnitFileState") or "not there"
+    enabled = found.get("UnitFileState") or "missing"
     if enabled not in ("enabled", "enabled-runtime", "static", "alias"):
         words = f"is {enabled}: it does not start at boot"
         yield Finding(node, name, words, f"systemctl enable {name}", "services")
     if found.get("NeedDaemonReload") == "yes":
-        words = "its unit has been changed since systemd read it"
+        words = "its unit file has changed since systemd loaded it"
         yield Finding(node, name, words, "systemctl daemon-reload", "services")
     if state == "active" and found.get("Replaced"):
-        words = "runs a program that has been replaced since"
-        yield Finding(node, name, words, f"Restart {name}; of directors the backup first.", "services")
+        words = "runs a binary that has been replaced on disk"
+        yield Finding(node, name, words, f"Restart {name}; on directors, the backup first.", "services")
 
 
 def _room(node: str, rooms: Mapping[str, Any]) -> Iterator[Finding]:
     for path, room in {"/var/lib": rooms, **rooms.get("others", {})}.items():
         if room["read_only"]:
-            remedy = "Look into dmesg for what the disk has done, mend it, and boot the host."
-            yield Finding(node, path, "can only be read: the file system takes nothing", remedy, "node")
+            remedy = "Check dmesg for disk errors, repair the file system, and reboot the host."
+            yield Finding(node, path, "can only be read: the file system is mounted read-only", remedy, "node")
         elif room["free"] < _ROOM:
-            remedy = f"Free some: du -x $(stat -c %m {path}) | sort -n | tail shows what takes it."
+            remedy = f"Free some space: du -x $(stat -c %m {path}) | sort -n | tail shows what uses it."
             yield Finding(node, path, f"is full: {room['free'] // 2**20} MiB are left", remedy, "node")
 
 
@@ -181,7 +182,7 @@ def _kernel(node: str, said: Mapping[str, Any], read: Mapping[str, Any]) -> Iter
     for one in said.get("mounts", ()):
         if one["path"] not in mounted or _source(mounted[one["path"]], one) != _source(one["source"], one):
             words = "not mounted" if one["path"] not in mounted else f"is {mounted[one['path']]}, not {one['source']}"
-            remedy = "Look at the storage host and at journalctl -u ha-web-storage."
+            remedy = "Check the storage host and journalctl -u ha-web-storage."
             yield Finding(node, one["path"], words, remedy, "kernel")
 
 
@@ -214,14 +215,14 @@ def clock(
         yield Note(node, "clock", "could not be compared")
     elif abs(measured["offset"]) - measured["error"] > limit:
         words = f"{_offset(measured)} the controller's"
-        yield Finding(node, "clock", words, "Let both be kept by NTP.", "node")
+        yield Finding(node, "clock", words, "Synchronise both by NTP.", "node")
     if synchronised is False:
         yield Note(node, "clock", "not synchronised by NTP")
 
 
 def _offset(measured: Mapping[str, float]) -> str:
     direction = "ahead of" if measured["offset"] > 0 else "behind"
-    return f"{abs(measured['offset']):.2f} s (give or take {measured['error']:.2f} s) {direction}"
+    return f"{abs(measured['offset']):.2f} s (+/- {measured['error']:.2f} s) {direction}"
 
 
 def tiers(nodes: Iterable[tuple[str, str, str, Mapping[str, str]]]) -> Iterator[Finding]:
@@ -237,7 +238,7 @@ def tiers(nodes: Iterable[tuple[str, str, str, Mapping[str, str]]]) -> Iterator[
     for (tier, what, _release), found in seen.items():
         if len(found) > 1:
             words = ", ".join(f"{version} on {' '.join(names)}" for version, names in sorted(found.items()))
-            yield Finding(tier, f"version of {what}", words, "Upgrade those that are behind.", "node")
+            yield Finding(tier, f"version of {what}", words, "Upgrade the hosts with the older version.", "node")
 
 
 def days(number: float) -> str:

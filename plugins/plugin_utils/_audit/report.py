@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""An audit as people read it."""
+"""Formats an audit as text."""
 
 from __future__ import annotations
 
@@ -84,4 +84,4 @@ def _clocks(nodes: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:
     if clocks:
         worst = max(clocks, key=lambda name: abs(clocks[name]["offset"]))
         offset, error = clocks[worst]["offset"], clocks[worst]["error"]
-        yield f"  clocks: furthest from the controller's is {worst}, by {offset:+.3f} s (give or take {error:.3f} s)"
+        yield f"  clocks: largest offset from the controller is on {worst}: {offset:+.3f} s (+/- {error:.3f} s)"

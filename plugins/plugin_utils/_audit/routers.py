@@ -12,10 +12,10 @@ from ...module_utils._ipvs.declaration import canonical
 from .model import Finding, Note
 
 _SEPARATED = (
-    "Look whether the directors hear each other: their firewalls must let protocol 112 pass, and their unicast peers"
-    " must be each other's addresses."
+    "Check that the directors receive each other's adverts: their firewalls must allow protocol 112, and their"
+    " unicast peers must be each other's addresses."
 )
-_BY_HAND = "If somebody added it by hand: ip address delete {vip} dev INTERFACE."
+_BY_HAND = "If it was added by hand: ip address delete {vip} dev INTERFACE."
 
 
 class Holding:
@@ -71,10 +71,10 @@ class Holding:
             yield from self._about_adverts(self.holders[0])
 
     def notes(self) -> Iterator[Note]:
-        """Yield who is what it is because somebody wants it."""
+        """Yield the directors that are on standby."""
         for name in self._standby:
             if name in self._router["members"]:
-                yield Note(name, str(self._router["name"]), "on standby: it takes no VIP while another director lives")
+                yield Note(name, str(self._router["name"]), "on standby: it takes no VIP while another director is up")
 
     def _about_vips(self) -> Iterator[Finding]:
         for vip, held in self._held.items():
@@ -86,10 +86,10 @@ class Holding:
                 continue  # a director that the limit leaves out may hold it
             elif not holders and not self._unread:
                 words = "no director holds it"
-                remedy = "Look at keepalived on all directors: journalctl -u keepalived."
+                remedy = "Check keepalived on all directors: journalctl -u keepalived."
                 yield Finding("directors", vip, words, remedy, "cluster")
             elif not holders:
-                words = f"no director that could be read holds it; {' '.join(self._unread)} could not"
+                words = f"no reachable director holds it; unreachable: {' '.join(self._unread)}"
                 yield Finding("directors", vip, words, "Make them reachable.", "cluster")
 
     def _about_adverts(self, holder: str) -> Iterator[Finding]:
@@ -103,7 +103,7 @@ class Holding:
             ]
             if node == holder:
                 for one in heard:
-                    words = f"holds the VIPs, and hears {self._named(one)} advertise them too"
+                    words = f"holds the VIPs, but {self._named(one)} advertises them too"
                     yield Finding(node, self._subject, words, _SEPARATED, "cluster")
             else:
                 yield from self._of_backup(node, holder, heard)
@@ -113,15 +113,15 @@ class Holding:
         return f"VRRP {self._router['name']} (VRID {self._router['vrid']})"
 
     def _of_backup(self, node: str, holder: str, heard: Sequence[Mapping[str, Any]]) -> Iterator[Finding]:
-        # By multicast over IPv6 they speak from addresses of links, which nobody has declared.
+        # IPv6 multicast adverts come from link-local addresses, which the inventory does not have.
         anonymous = (self._router["mode"], self._router["family"]) == ("multicast", "ipv6")
         said = list(heard[:1]) if anonymous else [one for one in heard if self._sender(one) == holder]
         for one in heard:
             if one not in said:
-                words = f"hears {self._named(one)}, who is not the holder {holder}"
+                words = f"receives adverts from {self._named(one)}, but the master is {holder}"
                 yield Finding(node, self._subject, words, _SEPARATED, "cluster")
         if not said:
-            words = f"does not hear the holder {holder}: it would take the VIPs too"
+            words = f"receives no adverts from the master {holder}: it would take the VIPs too"
             yield Finding(node, self._subject, words, _SEPARATED, "cluster")
             return
         yield from self._advert(holder, said[0])
@@ -134,14 +134,14 @@ class Holding:
             remedy = "Reload keepalived."
             if self._tracks():
                 words += " (a tracked interface, script, process or file counts)"
-                remedy = "Look at what it tracks: journalctl -u keepalived."
+                remedy = "Check what it tracks: journalctl -u keepalived."
             yield Finding(holder, self._subject, words, remedy, "cluster")
         # The others are not in the adverts.
         if list(said["addresses"]) != self._vips[:1]:
             words = f"advertises {' '.join(said['addresses'])}, declared is {self._vips[0]}"
             yield Finding(holder, self._subject, words, "Reload keepalived.", "cluster")
         if said["version"] != router["version"]:
-            words = f"speaks version {said['version']} of VRRP, {router['version']} is declared"
+            words = f"uses VRRP version {said['version']}, {router['version']} is declared"
             yield Finding(holder, self._subject, words, "Reload keepalived.", "cluster")
 
     def _tracks(self) -> bool:
@@ -166,6 +166,6 @@ def on_servers(
         for one in addresses:
             if node in directors or one["address"] not in vips or one["interface"] in ("lo", *tunnels):
                 continue
-            words = f"on {one['interface']}, where the directors' clients may find it; it belongs to lo"
-            remedy = f"ip address delete {one['address']} dev {one['interface']}, and look who added it."
+            words = f"on {one['interface']}, where clients may reach it directly; it belongs on lo"
+            remedy = f"ip address delete {one['address']} dev {one['interface']}, and find out what added it."
             yield Finding(node, one["address"], words, remedy, "cluster")

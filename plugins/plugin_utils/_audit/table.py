@@ -13,9 +13,9 @@ from .._keepalived.table import Expected, ExpectedTable, Server
 from .model import Finding, Note
 
 Services = dict[ServiceId, Service]
-_CHECK = "Look why in its director's journal (journalctl -u keepalived) and at what the check asks of it."
-_RELOAD = "Reload keepalived; where that does not put it right, restart it, the backup first."
-_EVEN = "Let the track files say the same on all directors: run drain.yml or restore.yml."
+_CHECK = "See the reason on the director (journalctl -u keepalived), and try the health check on the server."
+_RELOAD = "Reload keepalived; if that does not help, restart it, the backup first."
+_EVEN = "Make the track files equal on all directors: run drain.yml or restore.yml."
 _FIELDS = {
     "forwarding": "forwarding",
     "upper_threshold": "upper threshold",
@@ -85,7 +85,7 @@ def compare(
     *,
     others: Sequence[ServiceId] = (),
 ) -> Comparison:
-    """Hold a director's table against its configuration.
+    """Compare a director's table with its configuration.
 
     Args:
         node: the director.
@@ -109,7 +109,7 @@ class _Comparing:
                 self._values[path] = int(text)
             except ValueError:
                 if text:
-                    self._find(path, f"the track file holds {text!r}, which is no number", "Write 0 into it.")
+                    self._find(path, f"the track file holds {text!r}, which is not a number", "Write 0 to it.")
 
     def table(self, expected: ExpectedTable, current: Services, others: Sequence[ServiceId]) -> Comparison:
         for key, service in expected.services.items():
@@ -122,9 +122,7 @@ class _Comparing:
         unknown = [] if expected.unreadable else [key for key in current if key not in expected.services]
         for key in unknown:
             if key not in others:
-                self._find(
-                    str(key), "in the kernel, and nobody has declared it", "Remove it: ipvsadm -D, or declare it."
-                )
+                self._find(str(key), "in the kernel, but not declared", "Remove it: ipvsadm -D, or declare it.")
         for where, text in expected.unreadable:
             self._result.notes.append(Note(self._node, where, f"not understood, and not audited: {text}"))
         return self._result
@@ -163,7 +161,7 @@ class _Comparing:
         for name, value in found.items():
             if name in service.servers or (sorry and name == sorry.name):
                 continue
-            words = f"in the kernel with weight {value.weight}, and nobody has declared it"
+            words = f"in the kernel with weight {value.weight}, but not declared"
             self._find(self._subject(key, name), words, "Remove it: ipvsadm -d, or declare it.")
             self._result.states[self._subject(key, name)] = State("", found=True)
         if apologises and sorry:
@@ -178,14 +176,14 @@ class _Comparing:
         self._result.states[subject] = State("", found=True)
         if not serving:
             words = "the sorry server answers: no real server is left"
-            self._find(subject, words, "Mend the real servers; they return by themselves when their checks succeed.")
+            self._find(subject, words, "Fix the real servers; they return when their health checks pass.")
         elif weight >= service.quorum:
             words = f"the sorry server answers too, though {len(serving)} real servers serve"
             # keepalived 2.2.7 leaves an active sorry server behind when it is reloaded.
             self._find(subject, words, "A reload left it behind: restart keepalived, the backup first.")
         else:
-            words = f"the sorry server answers: weight {weight} is left of the quorum {service.quorum}"
-            self._find(subject, words, "Mend the real servers; they return by themselves when their checks succeed.")
+            words = f"the sorry server answers: the remaining weight {weight} is below the quorum {service.quorum}"
+            self._find(subject, words, "Fix the real servers; they return when their health checks pass.")
 
     def _judge(
         self, subject: str, server: Server, found: Destination | None, service: Expected, apologises: bool
@@ -200,13 +198,13 @@ class _Comparing:
         if found.weight == expected:
             return self._as_wanted(subject, server, found.weight)
         if server.dynamic:
-            self._result.notes.append(Note(self._node, subject, f"weight {found.weight}, given by its check"))
+            self._result.notes.append(Note(self._node, subject, f"weight {found.weight}, set by its health check"))
             return State("", uneven=True)
         if found.weight == 0 and server.inhibit:
             self._find(subject, "weight 0 in the kernel: failed its health check (inhibit_on_failure)", _CHECK)
         elif found.weight == 0:
             words = f"weight 0 in the kernel, {declared} declared (drained? no track file says so)"
-            self._find(subject, words, "Drain by drain.yml, which lasts; or take it back: run site.yml.")
+            self._find(subject, words, "Run drain.yml for a persistent drain, or site.yml to restore the weight.")
         elif expected != declared:
             words = f"weight {found.weight} in the kernel, {expected} by its track file"
             self._find(subject, words, _RELOAD)
@@ -250,11 +248,11 @@ def unequal(states: Mapping[str, Mapping[str, State]]) -> Iterator[Finding]:
 def daemons(
     node: str, expected: ExpectedTable, current: Sequence[Mapping[str, Any]], master: bool | None
 ) -> Iterator[Finding]:
-    """Yield what is wrong with the synchronisation of connections; ``master`` is None where nobody knows the role."""
+    """Yield what is wrong with the synchronisation of connections; ``master`` is None if the VRRP state is unknown."""
     wanted = expected.sync_daemon
     if wanted is None:
         for stray in current:
-            words = f"a {stray['state']} runs, and nobody has declared it"
+            words = f"a {stray['state']} is running, but not declared"
             yield Finding(node, "sync daemon", words, f"Stop it: ipvsadm --stop-daemon {stray['state']}.", "kernel")
         return
     states = {"master", "backup"}
@@ -264,9 +262,9 @@ def daemons(
     for state in sorted({*states, *running}):
         one = running.get(state)
         if one is None:
-            yield Finding(node, "sync daemon", f"the {state} does not run", _RELOAD, "kernel")
+            yield Finding(node, "sync daemon", f"the {state} is not running", _RELOAD, "kernel")
         elif state not in states:
-            yield Finding(node, "sync daemon", f"a {state} runs, and should not", _RELOAD, "kernel")
+            yield Finding(node, "sync daemon", f"a {state} is running, but should not be", _RELOAD, "kernel")
         elif (one["interface"], one["sync_id"]) != (wanted.interface, wanted.sync_id) and wanted.sync_id >= 0:
             words = (
                 f"the {state} is on {one['interface']} with id {one['sync_id']},"

@@ -19,7 +19,7 @@ def said(
 ) -> dict[str, Any]:
     """Return how a host's answers differ from the steps, beside what the role asks ``more``."""
     problems = [problem for step, answer in zip(steps, answers) for problem in _problems(step, answer)]
-    problems += [_problem(step.name, "is there, and nobody has declared it") for step in strays(steps, answers)]
+    problems += [_problem(step.name, "exists, but is not declared") for step in strays(steps, answers)]
     # The audit reads these files, to tell the line that differs, or what a daemon makes of them.
     files = [
         {"path": step.name, "content": content.decode(errors="replace"), "secret": step.secret or not step.diff}
@@ -48,11 +48,11 @@ def _problems(step: Step, answer: Answer) -> Iterator[dict[str, str]]:
         wished = ", ".join(f"{key} {value}".lower() for key, value in step.arguments.items() if key != "name")
         yield _problem(step.name, f"is not as declared: {wished}", aspect="services")
     if answer.get("lapsed"):
-        words = "what it has put into the kernel is not in force"
+        words = "its settings are no longer in the kernel"
         yield _problem(step.name, words, aspect="kernel", remedy=f"systemctl reload {step.name}")
     for name in answer.get("unread", ()):
         remedy = f"systemctl {'restart' if name in step.restarts else 'reload'} {name}"
-        yield _problem(name, f"has not read {step.name} since it was written", aspect="services", remedy=remedy)
+        yield _problem(name, f"has not loaded {step.name} since it changed", aspect="services", remedy=remedy)
 
 
 def _problem(subject: str, words: str, **more: str) -> dict[str, str]:

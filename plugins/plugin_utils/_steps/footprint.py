@@ -1,18 +1,22 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What steps change on a node, as the module found writes it down."""
+"""What steps change on a node, as the module found records it."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from fnmatch import fnmatch
 from typing import Any
 
+from jinja2 import UndefinedError
+
 from ...module_utils._found.model import trace
 from ...module_utils._found.node import SHARED
-from .model import Step, unit
+from .._inventory import plain
+from .model import Step, steps, unit
 
 # Nobody else has files or units of such names. Of all others a copy, or the state, is kept.
 _OURS = re.compile("ha[-_]web")
@@ -21,11 +25,11 @@ _UNITS = "/etc/systemd/system"
 _ON = ("conn_reuse_mode", "leases-enable", "pmtu_disc", "send_redirects")
 
 
-def footprint(role: Mapping[str, Any], steps: Sequence[Step]) -> dict[str, Any]:
+def footprint(role: Mapping[str, Any], declared: Sequence[Step]) -> dict[str, Any]:
     """Return what ``role`` names by hand, and all that the steps change besides."""
     named = [trace(one).path for key in ("owns", "replaces") for one in role.get(key, ())]
-    written = {step.name for step in steps if step.kind == "file"}
-    made = [step for step in steps if step.present]
+    written = {step.name for step in declared if step.kind == "file"}
+    made = [step for step in declared if step.present]
     found: dict[str, list[str]] = {}
     for key, name in dict.fromkeys(change for step in made for change in _changes(step)):
         covered = any(fnmatch(name, one) or name.startswith(f"{one}/") for one in named)
@@ -38,6 +42,17 @@ def footprint(role: Mapping[str, Any], steps: Sequence[Step]) -> dict[str, Any]:
         **{key: [*names, *role.get(key, ())] for key, names in found.items()},
         "sysctl": {**{name: str(int(name.endswith(_ON))) for name in parameters}, **role.get("sysctl", {})},
     }
+
+
+def of_role(role: Mapping[str, Any], lists: Sequence[Any] | Mapping[str, Sequence[Any]]) -> dict[str, Any]:
+    """Return the footprint of a role's lists of steps, without the steps that are still undefined."""
+    known = []
+    for one in lists.values() if isinstance(lists, Mapping) else [lists]:
+        for declared in one:
+            # It depends on a later result, or on a topology that the host has left.
+            with suppress(UndefinedError):
+                known += steps({"steps": [plain(declared)]})
+    return footprint(plain(role), known)
 
 
 def _changes(step: Step) -> Iterator[tuple[str, str]]:

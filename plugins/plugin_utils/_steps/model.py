@@ -202,7 +202,7 @@ def _step(number: int, action: str, arguments: Mapping[str, Any], declared: Mapp
 
 
 def _undone(step: Step) -> Iterator[Step]:
-    """Yield the step that undoes one. Packages and users stay, and so do the kernel's parameters until the next boot."""
+    """Yield the step that undoes one. Packages and users stay, and so do kernel parameters until the next boot."""
     if step.runs:
         yield replace(step, arguments={"name": step.name, "state": "stopped", "enabled": False}, status="", watch=())
     elif step.kind in ("file", "directory", "link", "absent", "sysctl"):

@@ -7,23 +7,23 @@ argument_specs:
     short_description: Refresh a node's package lists
     version_added: 0.1.0
     description:
-      - Makes a node know which packages there are, before another role of this collection installs some. Roles bring it
-        along, for the first of them on a node.
+      - Updates the apt cache before another role of this collection installs packages. The first such role on a node
+        runs it.
     options:
       packages_cache_valid_time:
-        description: Age in seconds after which the package lists are read again.
+        description: Age in seconds after which the apt cache is updated.
         type: int
         default: 86400
   keep:
-    short_description: Look after what other roles have put into the kernel
+    short_description: Keep the cluster's kernel settings in place
     version_added: 0.4.0
     description:
-      - Runs the unit C(ha-web-keep), which puts back addresses, routes, packet rules and kernel parameters of the
-        cluster that a network service, a firewall or a hardened C(sysctl.d) has taken away. Roles that set some bring
-        it along.
+      - Runs the unit C(ha-web-keep), which restores addresses, routes, packet rules and kernel parameters of the
+        cluster that a network service, a firewall or a hardened C(sysctl.d) has removed. Roles that set any
+        include it.
     options: {}
   uninstall:
-    short_description: Have another role leave
+    short_description: Uninstall another role
     version_added: 0.3.0
     description:
       - The end of every other role's entry point C(uninstall).
@@ -33,13 +33,13 @@ argument_specs:
         type: dict
         required: true
       packages_restore_later:
-        description: Only note that the role leaves; the entry point C(restore) is to follow.
+        description: Only queue the role; run the entry point C(restore) afterwards.
         type: bool
         default: false
   restore:
-    short_description: Put back what roles found that leave
+    short_description: Uninstall the queued roles
     version_added: 0.3.0
     description:
-      - After the entry points C(uninstall) of several roles, with C(packages_restore_later=true). Their packages go
-        at once, and what ran before them is started when all of theirs has stopped.
+      - Run it after the entry points C(uninstall) of several roles, with C(packages_restore_later=true). Their packages
+        are removed together, and the services that ran before start after all of theirs have stopped.
     options: {}

@@ -1,14 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Stop on another system than Debian
+- name: Check that the host runs Debian
   ansible.builtin.assert:
     that: ansible_facts['os_family'] | default('Debian') == 'Debian'
     fail_msg: "{{ inventory_hostname }} does not run Debian. Use a host with Debian 12 or 13."
     quiet: true
 
-# The directory tells the age of the lists: the files keep the times of the archive.
-- name: List the installed packages, and end with 3 where the package lists are missing or old
+# The directory tells the age of the lists: the files keep the times of the archive. Exit 3: missing or old.
+- name: List installed packages and check the age of the apt cache
   ansible.builtin.shell:
     cmd: |
       dpkg-query --show --showformat='${db:Status-Abbrev}${Package}\n' || exit
@@ -20,7 +20,7 @@
   check_mode: false
 
 # Also in check mode, which could not say anything about a bare node otherwise.
-- name: Read the package lists
+- name: Update the apt cache
   ansible.builtin.apt:
     update_cache: true
   check_mode: false
@@ -28,6 +28,6 @@
   when: __packages_query.rc == 3
 
 # By name: each item of a list of hundreds would be a template to Ansible, wherever a role looks into it.
-- name: Tell the other roles what was installed before them
+- name: Set the fact packages_installed
   ansible.builtin.set_fact:
     packages_installed: "{{ dict(__packages_query.stdout | regex_findall('(?m)^.i (.+)$') | product([true])) }}"

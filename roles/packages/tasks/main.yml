@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 # Once for each host and run: what roles install later is asked for again at most.
-- name: Look what is installed, and from what
+- name: Prepare package installation
   # As a role, so that Ansible checks what is declared.
   ansible.builtin.include_role:
     name: lvs.ha_web.packages

@@ -2,25 +2,25 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 # Several roles at once: their packages go together, and what ran before starts when all of theirs has stopped.
-- name: Put back what was there before
+- name: Restore the state from before the roles were installed
   lvs.ha_web.found:
     state: restored
     roles: "{{ packages_leaving }}"
   register: __packages_restored
 
-- name: Say what stays
+- name: Show what was not removed
   ansible.builtin.debug:
     msg: "{{ told | lvs.ha_web.readable }}"
   vars:
     told: "{{ inventory_hostname }} keeps:\n{{ __packages_restored.left | join('\n') }}"
   when: __packages_restored.left | length > 0
 
-- name: Tell other roles what there is now
+- name: Update the fact packages_installed
   ansible.builtin.set_fact:
     packages_leaving: []
     packages_installed: "{{ dict(__packages_restored.installed | product([true])) }}"
 
-- name: Leave no trace where no role is left
+- name: Uninstall ha-web-keep if no role is left
   lvs.ha_web.found:
     state: restored
     roles: ["{{ __packages_role | lvs.ha_web.footprint(__packages_steps) }}"]

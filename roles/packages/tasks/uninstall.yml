@@ -2,10 +2,10 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 # The end of every other role's uninstall, which gives its spec for module found.
-- name: Note that the role leaves
+- name: Queue the role for removal
   ansible.builtin.set_fact:
     packages_leaving: "{{ packages_leaving | default([]) + [packages_leaves] }}"
 
-- name: Give it up at once
+- name: Remove the role now
   ansible.builtin.include_tasks: restore.yml
   when: not packages_restore_later | default(false)

@@ -42,7 +42,7 @@ def run(inventory: Path, name: str, *options: str) -> tuple[int, str]:
 def test_without_a_host_it_fails(tmp_path: Path, name: str) -> None:
     code, words = run(tmp_path / "hosts", name, "--limit", "web1")
     assert code
-    assert f"inventory {tmp_path}/hosts: is not there." in words
+    assert f"inventory {tmp_path}/hosts: does not exist." in words
 
 
 def test_without_a_host_its_syntax_can_be_checked(tmp_path: Path) -> None:

@@ -111,9 +111,9 @@ def test_what_somebody_has_changed_is_put_right(here: Path) -> None:
     said = ran(here, "--extra-vars", "audited=true")["said"]
     assert [(Path(one["subject"]).name, one["words"]) for one in said["problems"] if "root" not in one["words"]] == [
         ("a", "its mode is 0666, declared is 0640"),
-        ("c", "is no file"),
-        ("gone", "is there, and nobody has declared it"),
-        ("stray", "is there, and nobody has declared it"),
+        ("c", "is not a file"),
+        ("gone", "exists, but is not declared"),
+        ("stray", "exists, but is not declared"),
     ]
     assert str(here / "out/b") in [file["path"] for file in said["files"]]
     assert names(here, ran(here)) == ["out/a", "out/b", "out/c", "out/gone", "out/stray"]

@@ -193,7 +193,7 @@ KINDS: list[tuple[str, Change, str]] = [
     (
         "disk that has failed",
         lambda c: c["web1"]["read"]["room"].update(read_only=True),
-        "web1  /var/lib: can only be read: the file system takes nothing",
+        "web1  /var/lib: can only be read: the file system is mounted read-only",
     ),
     ("weight", lambda c: web2(c).update(weight=5), f"lvs1  {WEB2}: weight 5 in the kernel, 1 declared"),
     (
@@ -205,7 +205,7 @@ KINDS: list[tuple[str, Change, str]] = [
     (
         "stranger",
         lambda c: add(c, "192.0.2.77"),
-        "lvs1  192.0.2.100:80/tcp -> 192.0.2.77:80: in the kernel with weight 1, and nobody has declared it",
+        "lvs1  192.0.2.100:80/tcp -> 192.0.2.77:80: in the kernel with weight 1, but not declared",
     ),
     (
         "forwarding",
@@ -228,7 +228,7 @@ KINDS: list[tuple[str, Change, str]] = [
         lambda c: c["lvs1"]["table"]["services"].append(
             {"fwmark": 3, "family": "ipv4", "scheduler": "rr", "destinations": []}
         ),
-        "lvs1  fwmark 3 (ipv4): in the kernel, and nobody has declared it",
+        "lvs1  fwmark 3 (ipv4): in the kernel, but not declared",
     ),
     (
         "time-out",
@@ -254,7 +254,7 @@ KINDS: list[tuple[str, Change, str]] = [
     (
         "replaced",
         lambda c: c["lvs1"]["read"]["units"]["keepalived"].update(Replaced=True),
-        "lvs1  keepalived: runs a program that has been replaced since",
+        "lvs1  keepalived: runs a binary that has been replaced on disk",
     ),
     (
         "not at boot",
@@ -269,7 +269,7 @@ KINDS: list[tuple[str, Change, str]] = [
     (
         "unit changed",
         lambda c: c["lvs1"]["read"]["units"]["keepalived"].update(NeedDaemonReload="yes"),
-        "lvs1  keepalived: its unit has been changed since systemd read it",
+        "lvs1  keepalived: its unit file has changed since systemd loaded it",
     ),
     (
         "second holder",
@@ -280,17 +280,17 @@ KINDS: list[tuple[str, Change, str]] = [
     (
         "holder hears another",
         lambda c: c["lvs1"]["heard"].append(advert("192.0.2.12", 190)),
-        "lvs1  VRRP ha_web_ipv4 (VRID 51): holds the VIPs, and hears lvs2 advertise them too",
+        "lvs1  VRRP ha_web_ipv4 (VRID 51): holds the VIPs, but lvs2 advertises them too",
     ),
     (
         "backup hears nobody",
         lambda c: c["lvs2"]["heard"].clear(),
-        "lvs2  VRRP ha_web_ipv4 (VRID 51): does not hear the holder lvs1: it would take the VIPs too",
+        "lvs2  VRRP ha_web_ipv4 (VRID 51): receives no adverts from the master lvs1: it would take the VIPs too",
     ),
     (
         "backup hears a stranger",
         lambda c: c["lvs2"]["heard"].append(advert("192.0.2.99", 100)),
-        "lvs2  VRRP ha_web_ipv4 (VRID 51): hears 192.0.2.99, who is not the holder lvs1",
+        "lvs2  VRRP ha_web_ipv4 (VRID 51): receives adverts from 192.0.2.99, but the master is lvs1",
     ),
     (
         "priority",
@@ -305,13 +305,13 @@ KINDS: list[tuple[str, Change, str]] = [
     (
         "version 2",
         lambda c: c["lvs2"]["heard"][0].update(version=2),
-        "lvs1  VRRP ha_web_ipv4 (VRID 51): speaks version 2 of VRRP, 3 is declared",
+        "lvs1  VRRP ha_web_ipv4 (VRID 51): uses VRRP version 2, 3 is declared",
     ),
     ("VIP gone", lambda c: c["web1"]["read"]["addresses"].pop(), f"web1  {VIP}: not on lo"),
     (
         "VIP on a link",
         lambda c: c["web1"]["read"]["addresses"].append({"interface": "eth0", "address": VIP}),
-        f"web1  {VIP}: on eth0, where the directors' clients may find it; it belongs to lo",
+        f"web1  {VIP}: on eth0, where clients may reach it directly; it belongs on lo",
     ),
     (
         "ARP",
@@ -321,7 +321,7 @@ KINDS: list[tuple[str, Change, str]] = [
     (
         "clock",
         lambda c: c["web1"]["read"].update(clock={"offset": -3.2, "error": 0.1}),
-        "web1  clock: 3.20 s (give or take 0.10 s) behind the controller's",
+        "web1  clock: 3.20 s (+/- 0.10 s) behind the controller's",
     ),
     (
         "version",
@@ -336,7 +336,7 @@ KINDS: list[tuple[str, Change, str]] = [
     (
         "deaf",
         lambda c: c["lvs2"].update(deaf="cannot listen on eth1: No such device."),
-        "lvs2  VRRP: nobody could be heard: cannot listen on eth1: No such device.",
+        "lvs2  VRRP: cannot listen for adverts: cannot listen on eth1: No such device.",
     ),
     (
         "unreachable",
@@ -380,7 +380,7 @@ def test_drained_on_one_director_alone() -> None:
     [
         ("-100000", 1, f"{WEB2}: weight 1 in the kernel, 0 by its track file"),
         ("0", 0, f"{WEB2}: weight 0 in the kernel, 1 declared (drained? no track file says so)"),
-        ("many", 1, f"{DRAINS}: the track file holds 'many', which is no number"),
+        ("many", 1, f"{DRAINS}: the track file holds 'many', which is not a number"),
     ],
 )
 def test_track_file_and_kernel_differ(value: str, weight: int, words: str) -> None:
@@ -399,7 +399,7 @@ def test_inhibited_server_has_failed() -> None:
 
 def test_check_gives_any_weight_and_directors_may_differ() -> None:
     found, noted = after(lambda c: web2(c).update(weight=17), real_servers=["web1", DYNAMIC])
-    assert (found, noted) == ([], [f"lvs1  {WEB2}: weight 17, given by its check"])
+    assert (found, noted) == ([], [f"lvs1  {WEB2}: weight 17, set by its health check"])
 
 
 SORRY = {"sorry_server": {"address": "192.0.2.50"}}
@@ -431,7 +431,7 @@ def test_quorum_is_not_met() -> None:
     found, _noted = after(change, quorum=2, **SORRY)
     assert found == [
         f"lvs1  {WEB2}: not in the kernel: failed its health check, or the quorum 2 is not met",
-        f"lvs1  {SUBJECT}: the sorry server answers: weight 1 is left of the quorum 2",
+        f"lvs1  {SUBJECT}: the sorry server answers: the remaining weight 1 is below the quorum 2",
     ]
 
 
@@ -450,7 +450,7 @@ def test_standby_is_information_and_explains_the_priority() -> None:
     cluster["lvs2"]["heard"][0].update(priority=100)
     found = result(declared, cluster)
     assert not found["findings"]
-    assert told(found["information"]) == ["lvs1  ha_web_ipv4: on standby: it takes no VIP while another director lives"]
+    assert told(found["information"]) == ["lvs1  ha_web_ipv4: on standby: it takes no VIP while another director is up"]
 
 
 def test_director_outside_the_limit_may_be_the_holder() -> None:
@@ -461,7 +461,7 @@ def test_director_that_cannot_be_read_may_be_the_holder() -> None:
     found, _noted = after(lambda c: c["lvs1"].update(read={}, unreachable="no route to host"))
     assert found == [
         "lvs1  node: cannot be audited: no route to host",
-        f"directors  {VIP}: no director that could be read holds it; lvs1 could not",
+        f"directors  {VIP}: no reachable director holds it; unreachable: lvs1",
     ]
 
 
@@ -474,7 +474,7 @@ def test_certificate(days: int, words: str) -> None:
 
 def test_certificate_that_is_none() -> None:
     found, _noted = after(lambda c: c["web1"]["read"]["certificates"].append({"path": "/t.pem", "pem": ""}))
-    assert found == ["web1  /t.pem: is no certificate that can be read"]
+    assert found == ["web1  /t.pem: is not a readable certificate"]
 
 
 def test_passwords_are_not_shown() -> None:
@@ -488,7 +488,7 @@ def test_passwords_are_not_shown() -> None:
 
     assert after(change)[0] == [
         "lvs1  /x: line 1 is 'auth_pass ********', declared is 'auth_pass ********'",
-        "lvs1  /y: differs from what is declared, from line 2 on",
+        "lvs1  /y: differs from the declared content, from line 2 on",
     ]
 
 
@@ -525,7 +525,7 @@ def test_all_that_a_role_may_say() -> None:
     assert found == [
         "/gone: cannot be read: No such file or directory",
         "ha-web-x: is failed",
-        "ha-web-x: is not there: it does not start at boot",
+        "ha-web-x: is missing: it does not start at boot",
         "nginx.conf: refused by nginx: nginx: [emerg] no",
         "net.ipv4.ip_forward: is 0, must be 1",
         "rp_filter eth0: effective 1, must be 0 or 2",

@@ -26,13 +26,13 @@ def told(source: str | Path) -> list[str]:
     ("name", "content", "message"),
     [
         ("hosts.yml", b"", "is empty."),
-        ("hosts.yml", b"web:\n\thosts: {web1: {}}\n", "line 2 is no YAML: found character '\\t'"),
+        ("hosts.yml", b"web:\n\thosts: {web1: {}}\n", "line 2 is not valid YAML: found character '\\t'"),
         ("hosts.yml", "# Zürich\n".encode("cp1252"), "line 1 has a character that is not written in UTF-8."),
         ("hosts.yml", YAML.encode("utf-16"), "is written in UTF-16"),
         ("hosts.yml", b"web: {hosts: {}}\n", "has no host"),
         ("hosts.ini", INI.encode("utf-8-sig"), "begins with a byte order mark"),
         ("hosts.ini", b"[web]\n", "has no host"),
-        ("hosts.inventory", YAML.encode(), "is YAML, which Ansible reads only where the name says so."),
+        ("hosts.inventory", YAML.encode(), "is YAML, but its extension is not one of YAML."),
     ],
 )
 def test_cause(tmp_path: Path, name: str, content: bytes, message: str) -> None:
@@ -44,7 +44,7 @@ def test_cause(tmp_path: Path, name: str, content: bytes, message: str) -> None:
 
 
 def test_cause_without_a_file(tmp_path: Path) -> None:
-    assert told(tmp_path / "hosts") == ["is not there."]
+    assert told(tmp_path / "hosts") == ["does not exist."]
     assert told(tmp_path) == ["has no file that could be an inventory."]
     assert told(",") == ["names no host."]
 

@@ -208,7 +208,7 @@ BAD: dict[str, tuple[dict[str, Any], str, str]] = {
     "mixed families and a daemon": (
         {**service({"address": "2001:db8::1", "forwarding": "tun"}), "sync_daemons": [MASTER]},
         "has destinations that are not ipv4, and sync_daemons are declared",
-        "Remove the ones or the others",
+        "Remove either",
     ),
     "lower above upper": (
         service({"upper_threshold": 4, "lower_threshold": 5}),
