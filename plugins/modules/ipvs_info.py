@@ -91,7 +91,7 @@ timeouts:
   type: dict
   sample: {tcp: 900, tcp_fin: 120, udp: 300}
 rules:
-  description: The table as input for C(ipvsadm --restore).
+  description: The table in C(ipvsadm) syntax, as input for C(ipvsadm --restore).
   returned: success
   type: list
   elements: str

@@ -235,7 +235,7 @@ KINDS: list[tuple[str, Change, str]] = [
         lambda c: c["lvs1"]["table"]["timeouts"].update(tcp_fin=120),
         "lvs1  time-out tcpfin: 120 s in the kernel, 10 s declared",
     ),
-    ("no daemon", lambda c: c["lvs1"]["table"]["sync_daemons"].clear(), "lvs1  sync daemon: the master does not run"),
+    ("no daemon", lambda c: c["lvs1"]["table"]["sync_daemons"].clear(), "lvs1  sync daemon: the master is not running"),
     (
         "daemon elsewhere",
         lambda c: c["lvs2"]["table"]["sync_daemons"][0].update(sync_id=7),
