@@ -3,143 +3,141 @@ releases:
   0.2.0:
     changes:
       breaking_changes:
-      - '``site.yml`` - OPcache looks at the times of scripts with each request, and
-        refuses to be asked and cleared by applications, ``opcache.restrict_api``.
-        ``eaccelerator_settings`` choose otherwise.'
+      - '``site.yml`` - OPcache checks script timestamps on every request, and applications
+        may not query or clear it (``opcache.restrict_api``). Change this with ``eaccelerator_settings``.'
       - apache role - ``apache_php_socket`` has become ``php_pool`` or ``php_socket``
         of a virtual host.
       - php role - ``php_socket`` and ``php_pool_settings`` are keys of ``php_pools``
         now; the socket of the pool ``www`` is ``/run/php/ha-web-www.sock``.
       bugfixes:
-      - 'handover role - its local routes no longer replace the kernel''s, so that
-        ``handover_enabled: false`` leaves a director that holds the VIP reachable.'
-      - ipvsadm role - loads the kernel's modules in the first run also where ``kmod``
+      - 'handover role - its local routes no longer replace the kernel''s, so a director
+        that holds the VIP stays reachable with ``handover_enabled: false``.'
+      - ipvsadm role - loads the kernel modules in the first run even if ``kmod``
         was not installed before.
-      - topology and topology_errors filters - their time grows with the number of
-        hosts, and no more with its square.
+      - topology and topology_errors filters - run time is linear in the number of
+        hosts, no longer quadratic.
       major_changes:
       - The lab, a real cluster on one machine with ``make up``. It uses the machine's
         own Docker where the kernel has IPVS, else an embedded User-Mode Linux kernel.
-      - apache role - virtual hosts from a list, ``apache_virtual_hosts``, each with
-        its pool of PHP-FPM, address, port, access rules and lines of your own.
-      - eaccelerator role - eAccelerator's directives, functions and control page,
-        by OPcache and APCu on PHP 7 and 8; the extension itself is built where PHP
-        5 is. ``site.yml`` runs it on all web servers, and names what serves.
+      - apache role - virtual hosts from the list ``apache_virtual_hosts``, each with
+        its PHP-FPM pool, address, port, access rules and custom directives.
+      - eaccelerator role - provides eAccelerator's directives, functions and control
+        page through OPcache and APCu on PHP 7 and 8, and builds the extension itself
+        on PHP 5. ``site.yml`` runs it on all web servers and reports which cache
+        is in use.
       - firewall role - opens with nftables exactly what the topology needs; off unless
         ``ha_web_firewall`` is true.
-      - handover - new role; directors hand connections over to each other while a
-        VIP moves, so that a failback or a planned stop of keepalived costs no request.
-      - nfs role - a host in the group ``storage`` shares folders with the web servers
-        over NFSv4.2, with locks that hold across them; they boot and serve without
+      - handover - new role. Directors forward connections to each other while a VIP
+        moves, so a failback or a planned stop of keepalived loses no request.
+      - nfs role - a host in the group ``storage`` exports folders to the web servers
+        over NFSv4.2, with locking across them. Web servers boot and serve without
         it.
-      - nginx role - sites with routes that choose by path, host, header, cookie,
-        argument and method among pools of servers, TLS with certificates that are
-        renewed without a failed request, limits, caching, and files that take a node
-        out of service (``nginx_sites``, ``nginx_pools``).
+      - nginx role - sites with routing to server pools by path, host, header, cookie,
+        argument and method; TLS with certificate renewal without a failed request;
+        limits; caching; and files that take a node out of service (``nginx_sites``,
+        ``nginx_pools``).
       - php role - several pools with users, limits, logs and status of their own,
         ``php_pools``, and sessions on the local disk, shared storage, memcached or
         redis, ``php_sessions``.
       minor_changes:
       - The README of each role lists its entry points and variables.
       - 'The collection ``community.general`` is no longer needed: no role uses it.'
-      - all roles - apt is asked only for packages that are missing, which makes a
-        run without changes much shorter.
-      - apache role - ports that another daemon has, or a virtual service, are refused
+      - all roles - apt runs only for missing packages, which makes a run without
+        changes much shorter.
+      - apache role - event MPM settings (``apache_mpm``), trusted proxies (``apache_trusted_proxies``),
+        and server and pool status on the loopback (``apache_status_port``).
+      - apache role - ports used by another daemon or a virtual service are refused
         before anything is changed.
       - apache role - the access log ends with virtual host, request id and duration.
-      - apache role - the workers of the event MPM, ``apache_mpm``, the proxies that
-        are believed, ``apache_trusted_proxies``, and server status and pool status
-        on the loopback, ``apache_status_port``.
-      - ha_web_lvs_timeouts - connections that have ended are forgotten after 30 s
-        instead of the kernel's 120, so that ``wlc`` does not send every new one to
-        a server that has just returned.
+      - ha_web_lvs_timeouts - closed connections expire after 30 s instead of the
+        kernel's 120, so ``wlc`` does not send every new one to a server that has
+        just returned.
       - interface_with filter - the network interface that holds an address.
       - 'ipvs module - ``state: drained``.'
-      - ipvs module - declares virtual services, destinations, connection synchronisation
-        daemons and time-outs of the kernel and converges them over netlink, with
-        check mode, diff, a scope, guards and graceful removal.
-      - ipvs_info module - the kernel's table and figures, in the form that the ipvs
-        module takes.
+      - ipvs module - manages the kernel's virtual services, destinations, connection
+        sync daemons and time-outs over netlink, with check mode, diff, a scope, guards
+        and graceful removal.
+      - ipvs_info module - returns the IPVS table and its statistics, in the format
+        that the ipvs module takes.
       - ipvsadm and keepalived roles - directors with direct routing, health checks
         and sub-second failover.
-      - ipvsadm and realserver roles - look at all kernel parameters at once, which
-        spares time where nothing changes.
-      - ipvsadm role - static services, which need no keepalived and no topology (``ipvsadm_manage``).
-        They are restored at boot. What keepalived manages is refused before anything
+      - ipvsadm and realserver roles - read all kernel parameters at once, which saves
+        time when nothing changes.
+      - ipvsadm role - static services without keepalived or a topology (``ipvsadm_manage``),
+        restored at boot. Services that keepalived manages are refused before anything
         is changed.
-      - ipvsadm role - what NAT and tunnels need of a director's kernel; ``ipvsadm_conntrack``.
-      - ipvsadm_errors filter - all that stands against a static IPVS table, with
-        the remedies.
-      - keepalived - ``systemctl reload keepalived`` is refused when the configuration
-        fails keepalived's own check, and the running one goes on.
-      - 'keepalived role - entry point ``drain``: servers that leave the topology
-        get no new connections and ``keepalived_drain_timeout`` to finish those they
-        have, before any director forgets them.'
+      - ipvsadm role - the kernel settings for NAT and tunnels on a director; ``ipvsadm_conntrack``.
+      - ipvsadm_errors filter - returns all errors in a static IPVS table, with remedies.
+      - keepalived - ``systemctl reload keepalived`` is refused if the configuration
+        fails keepalived's own check; the running configuration stays in use.
+      - keepalived role - entry point ``drain``. Servers removed from the topology
+        get no new connections, and ``keepalived_drain_timeout`` to finish open ones,
+        before any director removes them.
       - keepalived role - several virtual routers, sync groups, VRRP version 2, multicast,
         tracking, routes, rules and hooks; firewall marks, groups of endpoints, SCTP,
         tunnels, persistence, quorum, sorry servers, thresholds and all ten checkers.
-      - nginx role - ``X-Forwarded-For`` is no longer taken from clients, but from
-        ``nginx_trusted_proxies`` alone.
-      - nginx role - reads ``/etc/nginx/ha-web.d/*.conf``, for other roles and whatever
-        else serves on a host.
-      - nginx role - runs in an inventory without the group ``directors``, where its
-        sites say the ports.
+      - nginx role - ``X-Forwarded-For`` is accepted only from ``nginx_trusted_proxies``,
+        no longer from clients.
+      - nginx role - includes ``/etc/nginx/ha-web.d/*.conf``, for other roles and
+        other services on the host.
+      - nginx role - runs in an inventory without the group ``directors`` if its sites
+        declare their ports.
       - nginx role - the counters of ``stub_status`` at port 8089 of the loopback,
         security headers, and a log with the request's id, upstream and times.
-      - opcache_info module - asks the opcode cache of a running PHP-FPM, over FastCGI.
-      - packages role - package lists refreshed where they are missing or old, so
-        that check mode works on bare nodes.
+      - opcache_info module - queries the opcode cache of a running PHP-FPM over FastCGI.
+      - packages role - updates a missing or old apt cache, so that check mode works
+        on bare nodes.
       - page_digest module - the MD5 sums of pages as keepalived's checks compare
         them, equal to genhash's.
-      - php role - OPcache asks who may read a script where pools have several users.
-      - php role - ``php_version`` chooses among the versions that apt knows, and
-        unknown extensions are named before anything is changed.
-      - php role - pools may have the functions of eAccelerator, by their key ``eaccelerator_api``.
+      - php role - OPcache validates script permissions if pools run as different
+        users.
+      - php role - ``php_version`` selects one of the versions that apt offers, and
+        unknown extensions are reported before anything is changed.
+      - php role - a pool's key ``eaccelerator_api`` enables eAccelerator's functions.
       - pool_changes filter - which destinations leave a director's table, and which
         must enter first.
-      - realserver role - entry point ``retire`` takes everything back from a host
-        of the group ``retired``; the site playbook also unmounts its storage and
+      - realserver role - entry point ``retire`` undoes the role's changes on a host
+        in the group ``retired``. The site playbook also unmounts its storage and
         removes its firewall.
-      - realserver role - the answers of NAT services go back through the director
-        (``ha_web_nat_gateway``), the ends of all kinds of tunnels, and the size of
-        packets that fit into them; released when no longer declared.
+      - realserver role - routes replies of NAT services through the director (``ha_web_nat_gateway``),
+        and sets up endpoints and packet sizes for all tunnel types. They are removed
+        when no longer declared.
       - realserver, nginx, apache and php roles - the web tier behind the virtual
         addresses.
       - site playbook - deploys the cluster from bare nodes.
-      - topology - ``ha_web_shares`` and ``ha_web_storage_root`` declare what storage
-        hosts share, and the firewall opens it to the clients alone.
+      - topology - ``ha_web_shares`` and ``ha_web_storage_root`` declare the exports
+        of storage hosts. The firewall opens them to their clients only.
       - topology and topology_errors filters - one normalised, validated description
         of the cluster, from the inventory.
       - topology filter - ``nat_replies``, ``tunnel_ends`` and ``addresses`` of nodes,
         ``nat_gateway`` of services.
-      - topology filter - ``openings`` and ``unstated`` of every node, what a firewall
-        must let pass.
-      - topology filter - the whole of the above, normalised; IPv6 beside IPv4 with
-        ``ha_web_address6``.
-      - validate - ``down_timer_adverts`` of a virtual router, for networks that lose
-        packets; a check's ``regex`` that can never match, because keepalived looks
-        at the header too, is refused.
-      - 'validate role - ``digest: auto`` in the URL of a check, which the keepalived
-        role has found by asking the servers.'
-      - validate role - ``ha_web_eaccelerator_port`` is where web servers have the
-        control page of their opcode caches. The firewall opens it between them.
-      - validate role - ``ha_web_lvs_timeouts``, how long IPVS keeps the entries of
-        silent connections.
+      - topology filter - ``openings`` and ``unstated`` of every node, the traffic
+        that a firewall must allow.
+      - topology filter - returns all new settings in normalised form; dual stack
+        with ``ha_web_address6``.
+      - validate - ``down_timer_adverts`` of a virtual router, for lossy networks.
+        A check's ``regex`` that can never match, because keepalived also searches
+        the header, is refused.
+      - 'validate role - ``digest: auto`` in a check''s URL. The keepalived role computes
+        the digest by querying the servers.'
+      - validate role - ``ha_web_eaccelerator_port`` is the port of the opcode cache's
+        control page. The firewall opens it between web servers.
+      - validate role - ``ha_web_lvs_timeouts`` sets how long IPVS keeps idle connections.
       - validate role - ``script`` in ``ha_web_notify_fifo``, which reads the FIFO.
       - validate role - a host of the group ``retired`` takes no part in the cluster.
-      - validate role - every mistake in the inventory reported at once, before any
-        host is touched.
-      - validate role - rules of NAT gateways.
-      - validate role - services, checks, virtual routers and what they watch, each
-        rule with its own message.
-      - vrrp_info module - who speaks VRRP on a network; the keepalived role refuses
-        an id that others use.
-      release_summary: 'The cluster from bare nodes to a proved failover: directors
-        with IPVS and keepalived, the server tier with nginx, apache, PHP and shared
-        storage, the firewall, and the lab in which all of it is measured.'
+      - validate role - reports all errors in the inventory together, before any host
+        is touched.
+      - validate role - validates NAT gateways.
+      - validate role - validates services, checks, virtual routers and what they
+        track, with a message for each rule.
+      - vrrp_info module - lists the VRRP routers on a network. The keepalived role
+        refuses a VRID that is in use.
+      release_summary: 'The cluster from bare nodes to a tested failover: directors
+        with IPVS and keepalived; web servers with nginx, Apache, PHP and shared storage;
+        the firewall; and the lab that measures all of it.'
       security_fixes:
-      - apache role - ``X-Forwarded-Proto`` is believed only from whom ``X-Real-IP``
-        is believed.
+      - apache role - ``X-Forwarded-Proto`` is trusted only from the proxies that
+        are trusted for ``X-Real-IP``.
       - apache role - files and folders whose names begin with a dot are not served.
     fragments:
     - 0.2.0.yml
@@ -172,19 +170,19 @@ releases:
     - description: Read the kernel's IPVS table
       name: ipvs_info
       namespace: ''
-    - description: Ask the opcode cache of a running PHP\-FPM
+    - description: Query the opcode cache of a running PHP\-FPM
       name: opcache_info
       namespace: ''
-    - description: Find the digests of pages as keepalived's checks compare them
+    - description: Compute page digests as keepalived's checks compare them
       name: page_digest
       namespace: ''
-    - description: Listen for routers that speak VRRP
+    - description: Listen for VRRP adverts
       name: vrrp_info
       namespace: ''
     objects:
       role:
-      - description: eAccelerator where PHP 5 is, the same service by OPcache and
-          APCu on today's PHP
+      - description: eAccelerator on PHP 5, or OPcache and APCu in its place on current
+          PHP
         name: eaccelerator
         namespace: null
       - description: Open on every node what the cluster needs, and nothing else
@@ -198,23 +196,23 @@ releases:
       - description: The virtual hosts and workers of a host's Apache
         name: apache_configuration
         namespace: null
-      - description: All that stands against the Apache of a host
+      - description: Errors in a host's Apache settings
         name: apache_errors
         namespace: null
-      - description: What is written for eAccelerator, or for OPcache and APCu in
+      - description: The configuration of eAccelerator, or of OPcache and APCu in
           its place
         name: eaccelerator_configuration
         namespace: null
-      - description: All that stands against eAccelerator on a host
+      - description: Errors in a host's eAccelerator settings
         name: eaccelerator_errors
         namespace: null
-      - description: All that stands against the firewall of a host
+      - description: Errors in a host's firewall settings
         name: firewall_errors
         namespace: null
       - description: The parts of a host's nftables ruleset
         name: firewall_ruleset
         namespace: null
-      - description: All that stands against the static IPVS table of a host
+      - description: Errors in a host's static IPVS table
         name: ipvsadm_errors
         namespace: null
       - description: The certificates that nginx needs on a host
@@ -223,10 +221,10 @@ releases:
       - description: The parts of a host's nginx.conf
         name: nginx_configuration
         namespace: null
-      - description: All that stands against what nginx shall serve
+      - description: Errors in a host's nginx settings
         name: nginx_errors
         namespace: null
-      - description: All that stands against the PHP\-FPM of a host
+      - description: Errors in a host's PHP\-FPM settings
         name: php_errors
         namespace: null
       - description: The pools of a host's PHP\-FPM
@@ -244,139 +242,135 @@ releases:
         is ``false``, no TCP service may use the ports 9100, 9113, 9117, 9145 or ``ha_web_monitor_port``
         (9443).
       bugfixes:
-      - The probe of switchovers, rollouts and rehearsals uses each source port again
-        after 88 s at the soonest. The kernel chose some again within 10 s, in which
-        a director may remember the port's last connection.
-      - found module - folders of records are root's alone whatever lies in them,
-        and a file that is put back has its mode before its content.
-      - keepalived role - a director whose keepalived is stopped, by hand, by an upgrade
-        of its package or as the host goes down, balances on until its VIPs have moved
-        and nothing is handed over to it any more, up to 3.5 s. A request whose connection
-        only that director knew was lost in one of twenty stops.
-      - 'keepalived role - a server''s first check comes within a second of keepalived''s
-        start, also where its interval is longer. It came at any moment of the interval:
-        a director that was back from a power loss took the VIP from one that served,
-        and had no server yet, with an interval of a minute for 12 s.'
-      - keepalived role - before keepalived of a director that holds VIPs is restarted,
-        they move, and nothing more is handed over to it. A connection of the last
-        milliseconds, which only that director knew, ended with its table.
-      - real_server module - does not wait for active connections without a packet
-        for ``silence`` seconds, those of ``drain_timeout`` by default. A director
-        to which a VIP has come remembers some whose end the other did not tell.
-      - real_server module - waits for connections only where they come by, which
-        is the director that holds the VIP. A director that has held it before remembers
-        connections for minutes that have ended long ago, and each drain after a switchover
-        or failover waited for these until its time was over.
-      - rolling_update - a director that had VIPs, and takes none from one that lives,
-        is no longer waited for to hold them again after its update, in vain and up
-        to a failure.
+      - The probe of switchovers, rollouts and rehearsals reuses a source port after
+        88 s at the earliest. The kernel reused some within 10 s, while a director
+        may still have the port's last connection.
+      - found module - record directories are accessible to root only, whatever they
+        contain, and a restored file gets its mode before its content.
+      - 'keepalived role - a server''s first health check runs within a second of
+        keepalived''s start, even with a longer interval. It ran at a random time
+        in the interval, so a director that returned from a power loss took the VIP
+        while it had no server yet: for 12 s with an interval of a minute.'
+      - keepalived role - before keepalived is restarted on a master, its VIPs move
+        and handover to it ends. Connections from the last milliseconds, known only
+        to that director, were lost with its table.
+      - keepalived role - when keepalived is stopped by hand, by a package upgrade
+        or at shutdown, the director keeps balancing for up to 3.5 s, until its VIPs
+        have moved and handover to it has ended. One stop in twenty lost a request
+        whose connection only that director knew.
+      - real_server module - does not wait for active connections that have been idle
+        for ``silence`` seconds (default ``drain_timeout``). After a VIP has moved,
+        the new master has synchronised connections whose end it was never told of.
+      - real_server module - waits for connections only on the director that holds
+        the VIP. A former master keeps closed connections for minutes, so every drain
+        after a switchover or failover ran into its time-out.
+      - rolling_update - no longer waits for a former master that does not preempt
+        to get its VIPs back. The wait ended in a failure.
       major_changes:
       - Playbook ``rolling_update.yml`` updates web servers in batches, and directors
         one by one, without a failed request.
       - Playbook ``switchover.yml`` moves the VIPs from one director to another, and
         back.
       - Playbooks ``drain.yml`` and ``restore.yml`` take web servers out of the pool
-        and put them back, through files that keepalived watches, so that it outlasts
+        and put them back. They use keepalived's track files, so a drain survives
         reloads, restarts and failovers.
-      - audit playbook - holds what is declared, what stands on every node and what
-        its kernel has against each other, and changes nothing; a table for people,
-        JSON for machines.
-      - 'exporter role - figures of every node at its management address, for the
-        Graphic Monitor and Prometheus: host, nginx, apache, opcode cache, keepalived''s
-        states and the kernel''s IPVS table.'
+      - audit playbook - compares the inventory, every node's files and its kernel,
+        and changes nothing. It reports as a table and as JSON.
+      - 'exporter role - metrics of every node on its management address, for the
+        Graphic Monitor and Prometheus: host, nginx, Apache, opcode cache, keepalived''s
+        states and the IPVS table.'
       - monitor role - the Graphic Monitor, a page over HTTPS that shows the whole
         cluster and manages it. The site playbook deploys it, unless ``ha_web_monitor``
         is false.
       minor_changes:
       - Debian 13 - nodes of Debian 12 and 13 side by side pass all scenarios.
-      - Filter ``pool_changes`` - ``weighed`` names what an operator has drained,
-        which does not enter.
+      - Filter ``pool_changes`` - ``weighed`` names the servers that an operator has
+        drained, which do not count as entering.
       - Module ``real_server`` drains a real server, restores it, or changes its weight
         while it serves.
-      - 'Playbooks - only the facts that roles use are gathered: of distribution,
-        network and platform. Who uses others in templates of their own gathers them
-        in a play before ``lvs.ha_web.site``.'
+      - 'Playbooks - gather only the facts that roles use: distribution, network and
+        platform. If your templates need others, gather them in a play before ``lvs.ha_web.site``.'
       - Role keepalived - a track file for each real server and one for the director's
         standby.
-      - The lab - for each test that fails a command is printed that runs it again,
-        ``make again``.
+      - The lab - prints a ``make again`` command for each failed test.
       - The lab - scenario ``upgrade``, a cluster of the previous release that is
         upgraded under load.
-      - The lab - short tasks on nodes run without a process for each on the controller,
-        and waiting leaves the machine to others.
-      - The lab - tests that take no times run in a second engine beside the others,
-        where the machine has room.
-      - The lab - what tests ask of a node goes through a connection that stays open,
-        in place of a ``docker exec`` each.
-      - '``ha_web_lvs_timeouts`` - by default entries of connections that have ended
-        stay for 10 s instead of 30: when a VIP moves, an old entry of a source port
-        that is used again can cost a request.'
-      - all roles - entry point ``uninstall``. Before its first change a role writes
-        down what is on the node.
-      - 'all roles but eaccelerator - entry point ``audit``: what a host has on which
-        the role has run.'
-      - audit playbook - puts its report where the monitor shows it, unless ``audit_publish``
+      - The lab - short tasks on nodes no longer start a controller process each,
+        and waiting uses no CPU.
+      - The lab - tests query nodes over a persistent connection instead of one ``docker
+        exec`` each.
+      - The lab - tests that measure no times run in a second engine in parallel,
+        if the machine has the resources.
+      - '``ha_web_lvs_timeouts`` - closed connections expire after 10 s instead of
+        30 by default. When a VIP moves, a stale entry for a reused source port can
+        cost a request.'
+      - all roles - entry point ``uninstall``. A role records the node's state before
+        its first change.
+      - all roles except eaccelerator - entry point ``audit``, which returns the state
+        that the role expects on a host.
+      - audit playbook - publishes its report to the monitor, unless ``audit_publish``
         is false.
       - audit_findings, audit_questions and audit_report filters.
-      - audit_info module - files, units, addresses, parameters and the clock of a
-        host, read at once.
-      - clock_offset module - how far a host's clock is from the controller's.
-      - cluster_groups filter - names the groups of a play's hosts, and has Ansible
-        load all filters of the collection once, in place of once for each task and
-        host.
+      - audit_info module - reads files, units, addresses, kernel parameters and the
+        clock of a host in one call.
+      - clock_offset module - measures the offset of a host's clock from the controller's.
+      - cluster_groups filter - returns the groups for a play's hosts, and makes Ansible
+        load the collection's filters once instead of for each task and host.
       - documentation - ``docs/failure-model.md`` has what was measured and what is
         not verified, ``docs/developing.md`` how to work with the lab; both were parts
         of the README.
       - documentation - ``make docs`` makes one site of all pages, roles, modules
         and filters, which needs no network.
       - eaccelerator role - ``ansible_local.ha_web_eaccelerator.admin_path``; ``peer.php``
-        knows a second secret.
-      - ensure - systemd reads its files again once for all units of a task that need
-        it, and all that shall start at boot are enabled at once; it did so up to
-        twice for each unit. A first deployment takes less time by it.
-      - ensure module - several files, directories and units in one task, which asks
-        the host once and changes only what differs. Roles use it.
-      - execution-environment.yml - defines an image for ansible-builder. Images of
-        your own get what the plugins need by ``meta/execution-environment.yml``.
-      - firewall role - opens figures for the hosts of the Graphic Monitor, and its
-        page for everyone.
-      - found module - writes down what a role finds on a node, and puts it back.
-      - http_probe module - asks an HTTP service steadily, so that every gap shows.
+        accepts a second secret.
+      - ensure - runs one ``daemon-reload`` for all units of a task and enables them
+        in one call, instead of reloading up to twice for each unit. This speeds up
+        a first deployment.
+      - ensure module - manages several files, directories and units in one task,
+        queries the host once and changes only what differs. The roles use it.
+      - execution-environment.yml - defines an image for ansible-builder. ``meta/execution-environment.yml``
+        gives your own images the plugins' dependencies.
+      - firewall role - opens the exporters' ports to the Graphic Monitor's hosts,
+        and its page to everyone.
+      - found module - records a node's state before a role changes it, and restores
+        it.
+      - http_probe module - sends HTTP requests at a steady rate, to measure every
+        outage.
       - http_probe module, probe_reading filter, samples of a rehearsal - ``again``
-        says how often a connection's first packet was sent again, and of how many
-        requests, so that lost is told from late.
-      - inventory - ``ha_web_monitor``, ``ha_web_monitor_port`` and ``ha_web_management_address``;
-        hosts of the group ``monitor`` have the Graphic Monitor, or else the directors.
-      - keepalived role - FIFOs that tell the Graphic Monitor of changes, and a copy
-        of the configuration without secrets.
-      - keepalived role - listens for other speakers of VRRP only where a director
-        does not speak with the id yet, so not in a run that changes nothing.
+        counts a connection's SYN retransmissions, and the requests that had any,
+        to tell lost packets from slow answers.
+      - inventory - ``ha_web_monitor``, ``ha_web_monitor_port`` and ``ha_web_management_address``.
+        The Graphic Monitor runs on the group ``monitor``, or else on the directors.
+      - keepalived role - FIFOs that notify the Graphic Monitor of changes, and a
+        copy of the configuration without secrets.
+      - keepalived role - listens for other VRRP routers only if a director does not
+        use the VRID yet, so not in a run without changes.
       - keepalived role - members of the group ``ha-web-operators`` may write the
-        files by which servers are drained.
+        track files that drain servers.
       - monitor_configuration, monitor_errors, monitor_peer_secret, monitor_urls and
         files_below filters.
-      - nfs - the watcher of shared storage starts one process a second in place of
-        five, and the daemons of NFSv3 that are masked cost one reload of systemd
-        in place of four.
-      - nfs role - web servers tell the node exporter which shares are there.
-      - packages, validate - Ansible no longer checks the arguments of these two roles
-        again for every role that brings them along. The options of ``packages`` belong
-        to its entry point ``install``; variables and behaviour are as before.
-      - probe_reading filter - outage, failures and latency from what the probe has
-        seen.
-      - rehearse_failover playbook - breaks the director that holds the VIP (keepalived,
-        its interface, or the whole host), measures from outside, holds the outage
-        against the bound, puts all right and writes a report.
-      - roles exporter, monitor and packages - ask a node once for what they want
-        to know, in place of two or three times.
-      - site and uninstall playbooks - hosts of a group ``monitor``.
+      - nfs - the storage watcher starts one process a second instead of five, and
+        masking the NFSv3 daemons takes one ``daemon-reload`` instead of four.
+      - nfs role - web servers report the availability of shares through the node
+        exporter.
+      - packages, validate - Ansible no longer validates the arguments of these two
+        roles again for every role that depends on them. The options of ``packages``
+        belong to its entry point ``install``; variables and behaviour are unchanged.
+      - probe_reading filter - computes outage, failures and latency from the probe's
+        samples.
+      - rehearse_failover playbook - fails the master (keepalived, its interface,
+        or the whole host), measures the outage from outside, compares it with the
+        bound, restores the director and writes a report.
+      - roles exporter, monitor and packages - query a node once instead of two or
+        three times.
+      - site and uninstall playbooks - support hosts in the group ``monitor``.
       - topology filter - ``monitor``, and ``management_address`` of each node.
-      - uninstall playbook - takes the cluster, or the nodes of ``--limit``, back
-        to what the roles found; also by ``--tags uninstall`` of the site playbook.
-        It wants ``-e uninstall_confirm=true``.
-      release_summary: 'Day two of a cluster: audits, drains, rolling updates, switchovers
-        and rehearsed failovers by playbooks, the Graphic Monitor in a browser, and
-        a way back by ``uninstall``. Later releases upgrade what this one has deployed.'
+      - uninstall playbook - restores the cluster, or the nodes in ``--limit``, to
+        the state before the roles ran; also available as ``--tags uninstall`` of
+        the site playbook. It requires ``-e uninstall_confirm=true``.
+      release_summary: 'Day-two operations: playbooks for audits, drains, rolling
+        updates, switchovers and failover rehearsals, the Graphic Monitor in a browser,
+        and ``uninstall``. Later releases can upgrade what this one has deployed.'
     fragments:
     - 0.3.0.yml
     - 7-audit.yml
@@ -413,14 +407,13 @@ releases:
     - description: Measure how far a host's clock is from the controller's
       name: clock_offset
       namespace: ''
-    - description: Several actions in one task, of which only those run that have
-        something to do
+    - description: Apply a list of files, packages, users and units in one task
       name: ensure
       namespace: ''
-    - description: Write down what a role finds on a node, and put it back
+    - description: Record a node's state before a role changes it, and restore it
       name: found
       namespace: ''
-    - description: Ask an HTTP service steadily, and tell what became of each request
+    - description: Send HTTP requests at a steady rate, and record each result
       name: http_probe
       namespace: ''
     - description: Drain a real server, restore it, or change its weight while it
@@ -429,7 +422,7 @@ releases:
       namespace: ''
     objects:
       role:
-      - description: Figures of a node, at its management address
+      - description: Export a node's metrics on its management address
         name: exporter
         namespace: null
       - description: The Graphic Monitor, a page that shows the whole cluster and
@@ -438,45 +431,43 @@ releases:
         namespace: null
     plugins:
       filter:
-      - description: What of a cluster is not as declared
+      - description: How a cluster differs from its declaration
         name: audit_findings
         namespace: null
-      - description: What an audit has to read on a node
+      - description: The arguments of audit\_info for a host's roles
         name: audit_questions
         namespace: null
-      - description: An audit as text
+      - description: Format an audit as text
         name: audit_report
         namespace: null
       - description: The groups of a cluster that an inventory has
         name: cluster_groups
         namespace: null
-      - description: The files below a directory on the controller, with their digests
+      - description: Checksums of the files in a directory on the controller
         name: files_below
         namespace: null
-      - description: What the Graphic Monitor of a node has to know
+      - description: The configuration of the Graphic Monitor on a node
         name: monitor_configuration
         namespace: null
-      - description: All that is wrong with users, names and certificate of the Graphic
-          Monitor
+      - description: Errors in the Graphic Monitor's users, names and certificate
         name: monitor_errors
         namespace: null
-      - description: The secret of the web servers' opcode caches, from that of the
-          monitor
+      - description: Derive the opcode caches' secret from the monitor's
         name: monitor_peer_secret
         namespace: null
-      - description: Where the Graphic Monitor is
+      - description: The URLs of the Graphic Monitor
         name: monitor_urls
         namespace: null
-      - description: What the samples of an HTTP probe say
+      - description: Evaluate the samples of an HTTP probe
         name: probe_reading
         namespace: null
-      - description: How a director is not as it was before a rehearsal
+      - description: How a director differs from its state before a rehearsal
         name: rehearsal_difference
         namespace: null
-      - description: What a rehearsal of a failover breaks, or why it must not
+      - description: Plan a failover rehearsal, or refuse it
         name: rehearsal_plan
         namespace: null
-      - description: What a rehearsal of a failover has shown
+      - description: The report of a failover rehearsal
         name: rehearsal_report
         namespace: null
     release_date: '2026-12-18'
@@ -484,17 +475,18 @@ releases:
     changes:
       breaking_changes:
       - eaccelerator role - ``auto`` refuses PHP 5.4, where closures crash workers,
-        and versions of eAccelerator that are not known to work on the PHP. Set ``eaccelerator_provider``
-        to ``native`` to go on all the same.
+        and eAccelerator versions that are not known to work with the installed PHP.
+        Set ``eaccelerator_provider`` to ``native`` to override this.
       - eaccelerator role - eAccelerator itself without ``check_mtime`` needs ``shm_only``
         or ``allowed_admin_path``. Old scripts were served from the disk even after
         a restart.
-      - 'ha_web_virtual_services - port 443 is refused unless a site of ``nginx_sites``
-        has ``tls``, or the service has a ``check``. Give a site ``tls``; write ``check:
-        https`` if only the run knows the sites, or ``http: false`` for another daemon.'
-      - 'php role - a size with a unit that PHP does not know is refused: PHP read
-        ``memory_limit: 128MB`` as 128 bytes. Write ``128M``. So is an unknown level
-        in ``error_reporting``.'
+      - 'ha_web_virtual_services - port 443 is refused unless a site in ``nginx_sites``
+        has ``tls`` or the service has a ``check``. Give a site ``tls``; set ``check:
+        https`` if the sites are defined only at run time, or ``http: false`` for
+        another daemon.'
+      - 'php role - a size with an unknown unit is refused, as is an unknown level
+        in ``error_reporting``. PHP read ``memory_limit: 128MB`` as 128 bytes; write
+        ``128M``.'
       bugfixes:
       - A service by firewall mark is reached at ``ha_web_vip`` without a declared
         virtual router.
@@ -502,194 +494,184 @@ releases:
       - Interfaces are found where an address has a label, such as ``eth0:0``.
       - Remedies for IPv6 services, ports of real servers and the monitor's port no
         longer lead to the opposite error.
-      - The monitor no longer reports a switchover as failed that has worked.
-      - '``site`` prepares every host of the inventory that a service names as a real
-        server, not only those of ``web``. To keep it away from one, write ``{address:
-        ...}`` in place of its name.'
-      - all playbooks - an inventory in which Ansible finds no host is an error that
-        names the source and what is wrong with it. Every play was skipped, and the
-        run ended well. So is a ``--limit`` that leaves out all hosts that a playbook
-        is about.
-      - 'apache role - a document root may be behind a link, such as ``current`` of
-        Capistrano and Deployer: it was 403.'
-      - apache role - addresses with a name that begins with a dot, such as ``/wiki/.NET``,
-        reach the application unless there is such a file.
-      - 'apache role - knows which requests came over TLS: ``%{HTTPS}`` in rewrite
-        rules was always off, ``SERVER_PORT`` was 80, and redirects to a folder led
-        to ``http``.'
-      - 'apache role - loads all modules that Debian''s own Apache loads, so that
-        ``Order``, ``Deny``, passwords and ``DEFLATE`` in an ``.htaccess`` work: they
-        were an error 500. Folders are listed where ``Indexes`` asks for it, and a
-        folder without an index is 403, not 404.'
-      - audit playbook - says ``no answer`` of a unit about which systemd has said
-        nothing, in place of calling it stopped.
-      - audit playbook - shows what it has found before it writes a copy for the monitor's
-        page, which may fail.
+      - The monitor no longer reports a successful switchover as failed.
+      - '``site`` prepares every inventory host that a service names as a real server,
+        not only those in ``web``. To exclude one, write ``{address: ...}`` instead
+        of its name.'
+      - all playbooks - an inventory without hosts is an error that names the source
+        and its defect. Before, every play was skipped and the run succeeded. A ``--limit``
+        that excludes all hosts of a playbook is an error too.
+      - apache role - URLs with a component that begins with a dot, such as ``/wiki/.NET``,
+        reach the application unless such a file exists.
+      - apache role - a document root may be behind a symlink, such as ``current``
+        of Capistrano and Deployer. It returned 403.
+      - apache role - loads all modules that Debian enables by default, so ``Order``,
+        ``Deny``, passwords and ``DEFLATE`` work in an ``.htaccess``; they caused
+        error 500. ``Indexes`` lists directories, and a directory without an index
+        returns 403, not 404.
+      - apache role - recognises requests that came over TLS. ``%{HTTPS}`` in rewrite
+        rules was always off, ``SERVER_PORT`` was 80, and directory redirects led
+        to ``http``.
+      - audit playbook - reports ``no answer`` instead of a stopped unit when systemd
+        does not respond.
+      - audit playbook - shows its findings before it publishes them to the monitor,
+        which may fail.
       - drain and restore playbooks, and the monitor's page - work on a director with
-        a full disk, and say so where its file system takes nothing. They ended in
-        a traceback.
-      - drain playbook - changes no director where one of them has a read-only file
-        system.
-      - drain, restore playbooks - work when a director is off, unless it may still
-        send to the server.
-      - eaccelerator role - PHP-FPM of all web servers is no longer reloaded when
-        another one enters or leaves.
+        a full disk, and report a read-only file system. They ended in a traceback.
+      - drain playbook - changes no director if one of them has a read-only file system.
+      - drain, restore playbooks - work when a director is down, unless it may still
+        send traffic to the server.
       - 'eaccelerator role - a pool may let its application call ``opcache_reset()``,
         also the one that serves the control page: ``php_admin_value: {opcache.restrict_api:
         ''''}``.'
+      - eaccelerator role - adding or removing a web server no longer reloads PHP-FPM
+        on all others.
       - eaccelerator role - builds with gcc 14, and with autoconf 2.69 (``eaccelerator_native.autoconf``).
         A failed ``configure`` ends the build.
       - eaccelerator role - each build has its own cache on disk, which the role creates.
         Changed ``flags`` crashed every request. The first run restarts PHP; ``/var/cache/ha-web-eaccelerator/scripts``
         can then be removed.
-      - eaccelerator role - figures of an opcode cache that is being emptied were
-        an error 503 until no request used it any more.
-      - eaccelerator role - of two PHPs on a node, one no longer removes the module
-        of the other.
-      - ensure module - ansible-core 2.22 no longer hides words such as ``file`` and
-        ``root`` in all that a run says after the module's first task.
-      - exporter role - the monitor's figures go on when a director's disk is full.
-      - firewall role - lets directors synchronise connections where their first address
-        is not the declared one, and tracks balanced traffic where ``ipvsadm_conntrack``
-        asks for it.
-      - 'ha_web_virtual_services - a port at which the web servers'' nginx speaks
-        TLS is checked over HTTPS, so that ``ports: [80, 443]`` works as it stands.
-        Before, it was checked in plain HTTP, and no server ever entered.'
+      - eaccelerator role - the metrics of an opcode cache that is being cleared no
+        longer return 503 until its last request has ended.
+      - eaccelerator role - with two PHP installations on a node, one no longer removes
+        the other's module.
+      - ensure module - ansible-core 2.22 no longer masks words such as ``file`` and
+        ``root`` in all output after the module's first task.
+      - exporter role - metrics keep updating when a director's disk is full.
+      - firewall role - allows connection synchronisation when a director's first
+        address is not the declared one, and tracks balanced traffic if ``ipvsadm_conntrack``
+        is set.
+      - 'ha_web_virtual_services - a port on which nginx serves TLS is checked over
+        HTTPS, so ``ports: [80, 443]`` works without further settings. It was checked
+        over HTTP, and no server ever passed.'
       - handover role - a backup director can be a client of the virtual services,
         for scheduled tasks and monitoring.
-      - ipvs module - a server behind NAT is found by its address and port alone,
-        and a firewall mark's server with a port can be put back.
-      - 'ipvs module - with ``state: present``, what is not said of a service or destination
-        that exists stays as it is. Before, it got the defaults: a server more made
-        ``wlc`` without persistence of a service.'
-      - ipvs_info module and all that read the kernel's table - it is read until it
-        holds still. While keepalived writes, the kernel leaves out services that
-        nobody has touched.
-      - 'ipvsadm role - a director without NAT no longer becomes a router. Directors
-        that were deployed before keep ``net.ipv4.ip_forward=1`` in ``/etc/sysctl.d/60-ha-web-ipvs.conf``:
-        remove the line if nobody uses them as a gateway.'
-      - ipvsadm role - the entry point ``uninstall`` puts back the kernel's time-outs
-        where ``ipvsadm_timeouts`` are set, and does not end there.
-      - 'keepalived role - ``retries: 0`` of a service''s check, an expression ``}``
-        and ``initial`` beyond 254 ended a run in the middle.'
-      - 'keepalived role - a health check with a regular expression that ends in a
-        repetition, such as ``alive: \d+``, could not pass where the answer ends there.
-        One that ends in ``$`` never can, and is refused.'
-      - keepalived role - a health check with several URLs asks for each of them every
-        interval, in place of one after the other. With ``fast_recovery``, which the
-        role set for them, keepalived asked a failed server again without a pause,
-        thousands of times a second, after a reload or where another URL failed than
-        before. A server that shows a wrong page leaves sooner.
+      - ipvs module - a NAT server is found by address and port alone, and a firewall
+        mark's server with a port can be added again.
+      - 'ipvs module - with ``state: present``, omitted settings of an existing service
+        or destination are kept. They were reset to the defaults: adding a server
+        reset the scheduler to ``wlc`` and turned persistence off.'
+      - ipvs_info module and other readers of the IPVS table - read it until it is
+        stable. While keepalived writes, the kernel can omit unchanged services.
+      - ipvsadm role - a director without NAT no longer enables IP forwarding. Directors
+        deployed earlier keep ``net.ipv4.ip_forward=1`` in ``/etc/sysctl.d/60-ha-web-ipvs.conf``;
+        remove the line unless they serve as a gateway.
+      - ipvsadm role - with ``ipvsadm_timeouts`` set, the entry point ``uninstall``
+        restores the kernel's time-outs and no longer stops there.
+      - 'keepalived role - ``retries: 0`` in a service''s check, an expression ``}``
+        and ``initial`` above 254 no longer abort a run.'
+      - 'keepalived role - a health check whose regular expression ends in a repetition,
+        such as ``alive: \d+``, could not match at the end of the response. One that
+        ends in ``$`` can never match, and is refused.'
+      - keepalived role - a health check with several URLs requests each of them in
+        every interval, instead of in turn, so a server with a wrong page is removed
+        sooner. The role had set ``fast_recovery``, with which keepalived polled a
+        failed server thousands of times a second after a reload, or when a different
+        URL began to fail.
       - keepalived role - a server stays drained when it is renamed, and when a director
         is replaced or added.
       - keepalived role - a server that died while keepalived was crashed stayed in
         the table.
       - keepalived role - scripts that hang no longer pile up with keepalived 2.2.
-      - 'keepalived role - where endpoints or a sorry server of a service change,
-        keepalived is restarted, VIPs first: a reload left services behind, or ended
-        the process that checks servers.'
+      - keepalived role - when a service's endpoints or sorry server change, the VIPs
+        are moved and keepalived is restarted. A reload left stale services, or ended
+        the health checker.
       - monitor role - charts end at the present. They lagged by up to 42 minutes,
         and were empty on a new cluster.
-      - monitor role - restarts the front after nginx was upgraded.
+      - monitor role - restarts its nginx front end after nginx was upgraded.
       - monitor role - the first user's password is shown with ansible-core 2.22 as
         well.
-      - nfs - the watcher no longer lets go of a share whose server takes some seconds
+      - nfs - the watcher no longer detaches a share whose server takes a few seconds
         to restart.
-      - 'nfs role - locks stay with their holders when the NFS server restarts: the
-        storage host delegates no files to clients any more (``fs.leases-enable``
-        is 0).'
-      - nginx no longer takes the ports of services that are not HTTP, such as 25.
-      - 'nginx role - a download of more than a gigabyte from an application is no
-        longer cut where the client is slow: nginx takes up to 16 GiB off the application
-        at once.'
+      - nfs role - locks survive a restart of the NFS server. The storage host no
+        longer grants delegations (``fs.leases-enable`` is 0).
+      - nginx no longer listens on the ports of non-HTTP services, such as 25.
+      - nginx role - URLs with a component that begins with a dot, such as ``/wiki/.NET``,
+        reach the application unless they name a hidden file.
       - nginx role - a site with TLS alone, on 443, no longer opens port 80 as well.
-      - nginx role - addresses with a name that begins with a dot, such as ``/wiki/.NET``,
-        reach the application unless they are those of a hidden file.
-      - nginx role - applications may send 32 KiB of headers, where more than 4 were
-        answered with 502, and clients lines of 16 KiB, such as their cookies. Sizes
-        that stand in ``nginx_raw`` or in the ``raw`` of a site are kept; those in
-        files of your own in ``/etc/nginx/ha-web.d``, outside a ``server``, must move
-        to ``nginx_raw``.
-      - 'nginx role - files that an ``.htaccess`` or ``access`` of a virtual host
-        protects are no longer shown: nginx did not ask Apache about a file that exists.
-        ``nginx_apache_files: []`` has nginx serve all files, as before.'
-      - 'php role - ``E_ALL & ~E_DEPRECATED``, ``none`` and the like work in ``php_value``
-        and ``php_admin_value`` too: PHP took them for text, and reported no errors
-        at all. ``php_settings`` may hold ``=``, ``;`` and brackets without quotes.
-        A level of errors or a unit that PHP does not know, such as ``128MB``, is
-        refused.'
-      - php role - old sessions on shared storage are removed by a timer. One request
-        in a thousand did it, and with thousands of sessions that took it many seconds.
-        ``lifetime`` holds as before; where you leave it at 1440, sessions stay for
-        a day after their last use.
-      - 'php role - serves the next release within seconds after the link to it has
-        changed: OPcache kept the old one until PHP-FPM was reloaded.'
+      - nginx role - an application's download of more than a gigabyte is no longer
+        cut off for a slow client. nginx buffers up to 16 GiB.
+      - nginx role - applications may send 32 KiB of headers (more than 4 KiB gave
+        502), and clients header lines of 16 KiB, such as cookies. Sizes in ``nginx_raw``
+        or a site's ``raw`` are kept. Sizes in your own files in ``/etc/nginx/ha-web.d``,
+        outside a ``server``, must move to ``nginx_raw``.
+      - 'nginx role - files protected by an ``.htaccess`` or a virtual host''s ``access``
+        are no longer exposed. nginx served existing files without asking Apache.
+        ``nginx_apache_files: []`` restores that.'
+      - php role - ``E_ALL & ~E_DEPRECATED``, ``none`` and the like also work in ``php_value``
+        and ``php_admin_value``. PHP read them as strings and reported no errors at
+        all. ``php_settings`` may contain ``=``, ``;`` and brackets without quotes.
+        Unknown error levels and units, such as ``128MB``, are refused.
+      - php role - a timer removes old sessions on shared storage. One request in
+        a thousand did that, which took many seconds with thousands of sessions. ``lifetime``
+        still applies; if you leave it at 1440, sessions are kept for a day after
+        their last use.
+      - php role - serves a new release within seconds after its symlink has changed.
+        OPcache kept the old one until PHP-FPM was reloaded.
       - playbooks - summaries, reports and the monitor's first password are shown
         line by line under Ansible's default output format.
-      - 'real_server module - refuses to drain a server without which a service with
-        a sorry server loses its quorum: keepalived would remove all others as well.'
-      - site - refuses a VRID that others use before it changes anything. It had changed
-        the web servers first.
-      - site playbook - ``--tags validate`` asks no host; it gathered facts and looked
-        who holds a VIP.
-      - site playbook - a new machine in the place of a web server gets no request
-        before it is deployed.
-      - 'site playbook - a server that enters must answer the first page of its sites
-        as the others do, else the run ends before the directors hear of it: visitors
-        got 403 from a server without the application.'
-      - site playbook - deploys everybody else when a node cannot be reached, and
-        names those that are left. Nothing was deployed before.
-      - site playbook - leaves a node as it is whose disk takes nothing, and reloads
-        daemons after a clock was set back.
-      - site playbook - puts back a web server that an update has left out of the
-        pool because it was cut short.
-      - site playbook - storage is closed to servers that leave after they have been
-        drained, not before.
-      - site playbook - takes back any weight that was set by hand, not only 0.
-      - site playbook - two people who run it at the same time are told.
-      - switchover playbook - works where the inventory has no group C(outside). It
-        failed before anything was moved.
-      - uninstall playbook - does not end at a file that a role names twice, such
-        as eAccelerator's own ini file.
-      - uninstall playbook - where it cannot go on, the services that it has stopped
-        run again.
+      - real_server module - refuses a drain that would take a service with a sorry
+        server below its quorum, since keepalived would then remove all other servers
+        too.
+      - site - refuses a VRID that is in use before it changes anything. It used to
+        change the web servers first.
+      - site playbook - ``--tags validate`` contacts no host. It used to gather facts
+        and look for the VIP holders.
+      - site playbook - a machine that replaces a web server gets no requests before
+        it is deployed.
+      - site playbook - a new server must answer its sites' front page as the others
+        do, or the run stops before the directors add it. Visitors got 403 from a
+        server without the application.
+      - site playbook - deploys all other nodes when one is unreachable, and lists
+        those it skipped. Before, nothing was deployed.
+      - site playbook - removed servers lose access to storage after they are drained,
+        not before.
+      - site playbook - reports when two people run it at the same time.
+      - site playbook - resets any weight that was set by hand, not only 0.
+      - site playbook - restores a web server that an interrupted update left out
+        of the pool.
+      - site playbook - skips a node whose disk is not writable, and reloads daemons
+        after a clock was set back.
+      - switchover playbook - works without the group ``outside``. It failed before
+        anything was moved.
+      - uninstall playbook - if it cannot continue, it starts the services again that
+        it has stopped.
+      - uninstall playbook - no longer fails on a file that a role lists twice, such
+        as eAccelerator's ini file.
       - validate role - an inventory source that Ansible could not read is an error,
-        also where others have hosts. Servers that it declares were taken for removed.
+        even if other sources have hosts. Its servers were treated as removed.
       major_changes:
-      - 'The unit ``ha-web-keep`` runs on nodes that balance, serve or store. It puts
-        back what other programs take away: VIPs that ``systemd-networkd`` removes
-        whenever it is upgraded, packet rules that go with a ``flush ruleset``, routes
-        that go with a cable, and kernel parameters that a hardened ``sysctl.d`` sets
-        otherwise. See ``docs/networks.md``.'
+      - 'The unit ``ha-web-keep`` runs on directors, real servers and storage hosts.
+        It restores what other programs remove: VIPs after an upgrade of ``systemd-networkd``,
+        packet rules after a ``flush ruleset``, routes after a link went down, and
+        kernel parameters that a hardened ``sysctl.d`` overrides. See ``docs/networks.md``.'
       - adopt playbook - turns the ``keepalived.conf`` or ``ldirectord.cf`` of a running
         pair into an inventory, see ``docs/migrating.md``.
       - 'nginx, apache and php roles - ``/health`` no longer goes through the application''s
         virtual host and pool. An ``.htaccess``, a missing document root, or a pool
         whose workers all wait for a database made all servers fail their checks at
-        once. ``nginx_health_pool: apache`` brings the old way back.'
-      - 'site playbook - a web server whose daemons have something new to read leaves
-        the pool, reads it, and comes back before the next one does. Before, PHP-FPM
-        of all servers was reloaded at once, and all were cold together. ``-e batch=3``
-        has three at once, ``ha_web_reload_in_turn: false`` all of them, as before.'
-      - 'site playbook - directors read in one step what they must have in common:
-        a new VRID, mode, version, interval, password, first address or director.
-        Before, each read it in its turn, and two of them held all VIPs meanwhile.
-        Where a run leaves out a director that would no longer hear the others, it
-        refuses.'
-      - site playbook - ends with an error where a virtual service has no server,
-        and says what the servers answered.
+        once. ``nginx_health_pool: apache`` restores the old behaviour.'
+      - 'site playbook - VRRP settings that must match are applied on all directors
+        in one step: a new VRID, mode, version, interval, password, first address
+        or director. Applying them in turn left two masters meanwhile. A run is refused
+        if it leaves out a director that would no longer receive the others'' adverts.'
+      - site playbook - fails if a virtual service has no server, and shows what the
+        servers answered.
+      - 'site playbook - web servers are drained, reloaded and restored one at a time.
+        Before, PHP-FPM was reloaded on all at once, which emptied all caches together.
+        ``-e batch=3`` reloads three at a time, ``ha_web_reload_in_turn: false`` all
+        at once, as before.'
       minor_changes:
       - A topology whose services name all their real servers by address needs no
         group ``web``.
       - An inventory may hold several clusters. Hosts with the same ``ha_web_vip``,
         or ``ha_web_cluster``, form one.
-      - Inventories - a variable may look at other hosts by ``hostvars``.
-      - 'Inventories - the controller looks up hosts that have a name and no address.
-        ``real_servers`` and ``clients`` take groups, and several hosts with commas
-        between. Real servers may be written as an address or with a port behind:
-        ``web1:8080``. Words may be in capitals, forwarding may be ``masquerade``
-        or ``gatewaying``, an address may have its prefix length, and ``ports`` may
-        be a single one.'
+      - Inventories - a variable may refer to other hosts through ``hostvars``.
+      - 'Inventories - the controller resolves hosts that have a name but no address.
+        ``real_servers`` and ``clients`` accept groups and comma-separated hosts.
+        A real server may be an address, or have a port: ``web1:8080``. Keywords may
+        be in upper case, forwarding may be ``masquerade`` or ``gatewaying``, an address
+        may have a prefix length, and ``ports`` may be a single port.'
       - Mail, DNS, FTP and other servers need no group ``web``. Services have the
         new keys ``http`` and ``passive_ports``, and FTP is persistent by default.
       - The collection needs ``ansible-core`` alone, so it installs without Galaxy.
@@ -698,27 +680,28 @@ releases:
         a group with a port or weight, and a check in one word.
       - The variables of all roles are checked before any host is contacted, together
         with the topology.
-      - Validation warns of direct routing across networks, checks that a port will
-        not answer, variables that nobody reads, and clusters that were merged or
-        share a VRID. The summary ends with notes, such as on PHP sessions.
-      - '``ha_web_failover_mail`` - who gets a mail when VIPs move.'
+      - Validation warns of direct routing across networks, checks that a port cannot
+        answer, unused variables, and clusters that were merged or share a VRID. The
+        summary ends with notes, such as on PHP sessions.
+      - '``ha_web_failover_mail`` - the recipients of a mail when VIPs move.'
       - '``ha_web_keepalived_blocks`` - whole blocks for ``keepalived.conf``.'
       - '``ha_web_virtual_routers`` - ``peers`` that are not in the inventory, ``src``
         and ``metric`` of routes.'
       - '``site`` and ``validate`` check ``php_pools``, ``php_sessions``, ``apache_virtual_hosts``
-        and ``nginx_sites`` before any host is asked, and warn of variables whose
-        names are almost those of the collection.'
-      - all roles - a daemon that has not read its files, because a run was cut short,
-        reads them in the next run.
-      - all_hosts filter - all hosts of the inventory, of which there must be some.
+        and ``nginx_sites`` before any host is contacted, and warn of misspelt variables
+        of the collection.'
+      - all roles - a reload that an interrupted run has missed happens in the next
+        run.
+      - all_hosts filter - returns the pattern ``all``, and fails if the inventory
+        has no host.
       - application - ``ha_web_applications`` declares what the web servers run. Sites,
         virtual hosts, shares and sessions follow from it, and ``site`` gives a new
         server the release that the others have.
       - 'audit playbook - compares all that the roles put on a node, with owner, group
         and mode: also packages, users, directories, programs, and the monitor''s
         users and secret. Run ``site`` once after the upgrade, then the audit.'
-      - audit playbook, monitor role - name a disk that is full or takes nothing,
-        also one for C(/var/log) alone.
+      - audit playbook, monitor role - report a full or read-only disk, including
+        a separate one for ``/var/log``.
       - deploy - the new playbook switches all web servers to a new release at one
         moment, or back. The monitor shows each server's release, and the audit finds
         one that differs.
@@ -726,62 +709,62 @@ releases:
         manual of the inventory, with all keys; ``docs/limits.md`` says what is missing
         or not tested, ``docs/developing.md`` how to test and release.
       - eaccelerator role - ``debug`` of eAccelerator itself is 0 unless it is set.
-      - eaccelerator role - the audit compares its files, and the settings that PHP
-        serves with.
+      - eaccelerator role - the audit compares its files and PHP's effective settings.
       - eaccelerator role - warns of directives and flags that the version of eAccelerator
         lacks.
       - ensure module - has steps for packages, users, groups and kernel parameters,
-        reloads the units that read a file, and can report differences in place of
-        mending them.
+        reloads the units that read a file, and can report differences instead of
+        fixing them.
       - exporter role - the collector ``filesystem`` is always on.
-      - exporter role - the new unit C(ha-web-disks) tells of file systems that have
-        turned read-only.
-      - 'ha_web_virtual_services - a service on port 443 without a check is refused
-        where ``nginx_sites`` has no TLS there: browsers would meet plain HTTP.'
-      - 'ipvs module - ``state: removed`` takes back what ``ipvs_info`` has read.'
-      - ipvs module - takes ``tcpfin``, as ``ipvsadm`` and keepalived say it, for
-        ``tcp_fin`` among the ``timeouts``.
-      - ipvs module - takes the words of ``ipvsadm``, keepalived and ldirectord, such
-        as ``masq`` and ``gate``, capitals, and IPv6 addresses in brackets.
-      - ipvs module - tells all arguments that are no numbers at once.
-      - keepalived role - ``ha-web-reset.service`` resets connections to a server
-        that has died, so that clients ask again. They waited for their own time-out.
-      - keepalived role - stops where a firewall keeps a director from hearing the
-        others, before it takes the VIPs too.
-      - monitor role - alerts come from what the monitor finds, in the words of its
-        page. They keep their names, severities and labels, gain the label C(code),
-        and may fire some seconds later. The series ``ha_web:*``, which the rules
-        recorded for themselves, are gone.
+      - exporter role - the new unit ``ha-web-disks`` reports file systems that have
+        become read-only.
+      - ha_web_virtual_services - a service on port 443 without a check is refused
+        if ``nginx_sites`` has no TLS there, since browsers would get plain HTTP.
+      - 'ipvs module - ``state: removed`` removes services as ``ipvs_info`` returns
+        them.'
+      - ipvs module - accepts ``tcpfin``, the spelling of ``ipvsadm`` and keepalived,
+        for ``tcp_fin`` in ``timeouts``.
+      - ipvs module - accepts the keywords of ``ipvsadm``, keepalived and ldirectord,
+        such as ``masq`` and ``gate``, upper case, and IPv6 addresses in brackets.
+      - ipvs module - reports all non-numeric values of numeric arguments together.
+      - keepalived role - ``ha-web-reset.service`` resets connections to a dead server,
+        so that clients retry. They waited for their own time-out.
+      - keepalived role - stops if a firewall blocks the other directors' adverts,
+        before the director becomes a second master.
+      - monitor role - alerts come from the monitor's findings, with the same text
+        as on its page. They keep their names, severities and labels, gain the label
+        ``code``, and may fire a few seconds later. The recorded series ``ha_web:*``
+        are gone.
       - monitor role - new alerts for a full disk, a read-only file system, a wrong
-        clock, a certificate that has ended, a service below its quorum, and a monitor
-        that is silent.
-      - nfs - a share may lie on a filer, on GlusterFS or on CephFS (untried). It
-        is mounted on trial before it is deployed.
-      - nfs - a share that gets another server takes its files along. With ``nfs_copy=false``
+        clock, an expired certificate, a service below its quorum, and a monitor that
+        does not respond.
+      - nfs - a share may be on a filer, on GlusterFS or on CephFS (untested). It
+        is test-mounted before it is deployed.
+      - nfs - when a share moves to another server, its files are copied. With ``nfs_copy=false``
         it is mounted as it is.
-      - nfs role - leaves rpcbind and statd alone where a host mounts something of
-        its own by NFSv3. Web servers that share a host name, and lease times that
-        the kernel does not take, are refused.
+      - nfs role - leaves rpcbind and statd alone on a host with its own NFSv3 mounts.
+        Web servers with the same host name, and lease times that the kernel rejects,
+        are refused.
       - 'nginx role - Apache serves the files on shared storage, so that nginx does
-        not wait where the storage hangs. Apache gets nine tenths as many requests
-        as it has workers, so that health checks find one free; more are answered
-        with 502. ``nginx_shares: []`` and ``nginx_apache_connections: 0`` bring the
-        old ways back.'
+        not block when storage hangs. Concurrent requests to Apache are limited to
+        90% of its workers, to keep some free for health checks; further ones get
+        502. ``nginx_shares: []`` and ``nginx_apache_connections: 0`` restore the
+        old behaviour.'
       - nginx role - the access log is buffered. A line appears up to a second after
         its request.
-      - validate playbook - checks the inventory and shows the services that it declares,
-        without asking any host.
-      - validate, handover, keepalived roles - hosts may be in both groups, C(directors)
-        and C(web). The smallest cluster has two hosts, and each of them serves alone
-        when the other has failed.
+      - validate playbook - checks the inventory and shows its services, without contacting
+        any host.
+      - validate, handover, keepalived roles - a host may be in both ``directors``
+        and ``web``. The smallest cluster has two hosts, each of which serves alone
+        if the other fails.
       release_summary: Applications with releases and rollbacks, shares on filers
         and GlusterFS that move with their files, several clusters in one inventory,
         and web servers that reload one at a time. Read the porting guide before you
         upgrade.
       security_fixes:
-      - 'apache role - PHP does not run among uploads: in ``/wp-content/uploads``,
-        ``/sites/default/files`` and folders of shared storage. The key ``no_php``
-        of a virtual host names others; ``[]`` lets scripts run everywhere, as before.'
+      - 'apache role - PHP is disabled in upload folders: ``/wp-content/uploads``,
+        ``/sites/default/files`` and shared storage. A virtual host''s ``no_php``
+        sets other folders; ``[]`` lets scripts run everywhere, as before.'
     fragments:
     - 0.4.0.yml
     - alerts.yml
@@ -811,27 +794,25 @@ releases:
     - validate.yml
     - words.yml
     modules:
-    - description: Fail where a role would refuse the variables of a host
+    - description: Validate the role variables of all hosts
       name: declared
       namespace: ''
     - description: Build eAccelerator for a PHP 5 on the host
       name: eaccelerator_build
       namespace: ''
-    - description: Read what a host exports and mounts by NFS, and what its kernel
-        can
+    - description: Read a host's NFS exports, mounts and kernel support
       name: nfs_info
       namespace: ''
     - description: One step of an application's release on a web server
       name: release
       namespace: ''
-    - description: Which release all web servers shall have
+    - description: Choose the release for all web servers
       name: release_plan
       namespace: ''
-    - description: Stop where a virtual service has no server, or does not answer
+    - description: Fail if a virtual service has no server, or does not answer
       name: serving
       namespace: ''
-    - description: Try shares before they are mounted, and copy the files of those
-        that move
+    - description: Test\-mount shares, and copy the files of those that move
       name: shares
       namespace: ''
     - description: Create the files that hold drains, live weights and the standby
@@ -848,22 +829,22 @@ releases:
       - description: An inventory from keepalived.conf or ldirectord.cf
         name: adopted
         namespace: null
-      - description: All hosts of the inventory, of which there must be some
+      - description: The host pattern all, or an error if the inventory is empty
         name: all_hosts
         namespace: null
       - description: Applications with their defaults, users and shares
         name: applications
         namespace: null
-      - description: What a director is to the others
+      - description: A director's state as the other directors need it
         name: director
         namespace: null
-      - description: Who may ask a node for its figures
+      - description: The hosts that may scrape a node's metrics
         name: exporter_askers
         namespace: null
       - description: The exporters of a node
         name: exporter_daemons
         namespace: null
-      - description: All that a role may change, by its steps
+      - description: Everything that a role's steps may change
         name: footprint
         namespace: null
       - description: The web servers behind destinations of an IPVS table
@@ -875,39 +856,37 @@ releases:
       - description: The kernel modules that virtual services need
         name: ipvs_modules
         namespace: null
-      - description: Who may log in to the monitor
+      - description: The monitor's user accounts
         name: monitor_accounts
         namespace: null
       - description: The monitor's secret and first user, as kept or new
         name: monitor_credentials
         namespace: null
-      - description: The files of a certificate that is given to the monitor
+      - description: The files of a certificate supplied for the monitor
         name: monitor_given
         namespace: null
-      - description: The certificates by which hosts of the monitor know each other
+      - description: The certificates of the monitor's peers
         name: monitor_trusted
         namespace: null
-      - description: The hosts that have the same host name as one
+      - description: Other hosts with the same host name
         name: namesakes
         namespace: null
       - description: What a host needs to mount its shares
         name: nfs_client
         namespace: null
-      - description: The exports that are declared no more, and can stay for a while
+      - description: Exports that are no longer declared, but are kept for now
         name: nfs_former
         namespace: null
       - description: A host's part in the move of shares
         name: nfs_moves
         namespace: null
-      - description: The kernel parameters for listening at addresses that another
-          host holds
+      - description: The kernel parameters for binding to non\-local addresses
         name: nonlocal_bind
         namespace: null
-      - description: Variables of the cluster in PHP's words
+      - description: Cluster variables as PHP settings
         name: php_cluster_settings
         namespace: null
-      - description: Who runs the pools, without their directives, which may hold
-          secrets
+      - description: The users of the pools, without directives that may contain secrets
         name: php_identities
         namespace: null
       - description: The packages of PHP
@@ -916,7 +895,7 @@ releases:
       - description: Settings of PHP as php.ini has them
         name: php_settings
         namespace: null
-      - description: Text in the form that Ansible shows line by line
+      - description: Format text so that Ansible shows it line by line
         name: readable
         namespace: null
       - description: Which directors could take the VIPs of one
@@ -931,10 +910,10 @@ releases:
       - description: When all web servers switch to a release
         name: release_moment
         namespace: null
-      - description: What has failed on which web servers
+      - description: The errors of a release, by web server
         name: release_problems
         namespace: null
-      - description: Who takes the VIPs of a director that leaves
+      - description: The directors that take over the VIPs of one that leaves
         name: successors
         namespace: null
       - description: The normalised topologies of all clusters of an inventory
@@ -943,10 +922,10 @@ releases:
       - description: The VIPs that a director holds
         name: vips_held
         namespace: null
-      - description: Which VRIDs strangers use already
+      - description: VRIDs that other routers already use
         name: vrid_errors
         namespace: null
-      - description: Where a director speaks VRRP
+      - description: A director's VRRP interfaces and addresses
         name: vrrp_places
         namespace: null
       - description: A variable of another role, with what applications add to it
