@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Certificates and keys on the controller: read, and held against each other, the clock and the names they are for."""
+"""Certificates and keys on the controller: read, and checked against each other, the clock and the server names."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timezone
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -97,7 +98,7 @@ def _joined(certificate: str, key: str, names: Sequence[str], now: datetime) -> 
             "certificate is not a certificate in PEM.", "Write the server's certificate, then the intermediates."
         )
     try:
-        private = serialization.load_pem_private_key(key.encode(), None)
+        private = _private_key(key)
     except TypeError as error:
         raise _UnusableError("key is encrypted.", "Decrypt it: nginx cannot ask for a password at start.") from error
     except Exception as error:
@@ -105,6 +106,12 @@ def _joined(certificate: str, key: str, names: Sequence[str], now: datetime) -> 
             "key is not a private key in PEM.", "Write the key that the certificate is for."
         ) from error
     return f"{certificates.strip()}\n{key.strip()}\n", list(_against(names, chain, private, now))
+
+
+@cache
+def _private_key(pem: str) -> Any:
+    """Loading an RSA key takes tenths of a second, and validation needs it for every web server."""
+    return serialization.load_pem_private_key(pem.encode(), None)
 
 
 def _content(what: str, value: str) -> str:
