@@ -9,7 +9,8 @@
     __web_outdated: "{{ q('ansible.builtin.vars', '__php_done', '__eaccelerator_done', '__apache_done', '__nginx_done',
       '__eaccelerator_page_done', default={}) | map(attribute='unread', default=[]) | flatten | unique }}"
     # A server that may be in the pool is drained for its reload, in reload.yml.
-    __web_in_turn: "{{ 'nginx' in packages_installed and ha_web_reload_in_turn | default(true) | bool }}"
+    __web_in_turn: "{{ 'nginx' in packages_installed | default({})
+      and ha_web_reload_in_turn | default(true) | bool }}"
     __application_closes_later: true
     # Until the directors have changed, nginx keeps the ports that they send to, and redirects to no others.
     __nginx_in_transition: true
