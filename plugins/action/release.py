@@ -12,6 +12,8 @@ from typing import Any
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.action import ActionBase
 
+from ..plugin_utils._ansible_private import remote_shell
+
 
 class ActionModule(ActionBase):
     """What the module's documentation says."""
@@ -31,15 +33,15 @@ class ActionModule(ActionBase):
             # As a result, so that the other servers hear of it.
             result = {"failed": True, "msg": str(error)}
         finally:
-            self._remove_tmp_path(self._connection._shell.tmpdir)
+            self._remove_tmp_path(remote_shell(self._connection).tmpdir)
         return {**result, "host": host, "began": began, "ended": time.time()}
 
     def _step(self, given: dict[str, Any], task_vars: dict[str, Any] | None) -> dict[str, Any]:
         """The archive travels as a file: with become, the module fetch would hold all of it in memory."""
         here, fetches = "" if self._task.check_mode else given.get("archive"), given["step"] == "fetch"
         if here:
-            folder = self._connection._shell.tmpdir or self._make_tmp_path()
-            given = {**given, "archive": self._connection._shell.join_path(folder, "release.tar.gz")}
+            folder = remote_shell(self._connection).tmpdir or self._make_tmp_path()
+            given = {**given, "archive": remote_shell(self._connection).join_path(folder, "release.tar.gz")}
         if here and not fetches:
             self._transfer_file(here, given["archive"])
         result: dict[str, Any] = self._execute_module("lvs.ha_web.release", given, task_vars=task_vars)

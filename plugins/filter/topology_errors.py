@@ -52,6 +52,7 @@ from typing import Any
 from ansible.utils.display import Display
 
 from ..module_utils._problems import report
+from ..plugin_utils._ansible_private import data_loader
 from ..plugin_utils._inventory import as_written, inventory
 from ..plugin_utils._inventory_sources import unread
 from ..plugin_utils._misspelt import unread_variables
@@ -73,7 +74,7 @@ def topology_errors(hostvars: Mapping[str, Any], groups: Mapping[str, Sequence[s
         built = build_all(groups, lambda own: inventory(hostvars, own, written))
     except TopologyError as error:
         # The run ends here, before the roles are asked.
-        loader = getattr(hostvars, "_loader", None)
+        loader = data_loader(hostvars)
         more = refusals(groups.get("all", ()), lambda host: {**written(host), "hostvars": hostvars}, loader)
         return f"{error}\n{more}".rstrip()
     for words in doubts(built, lambda: inventory(hostvars, groups, written)):

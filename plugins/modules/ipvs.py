@@ -263,21 +263,13 @@ EXAMPLES = r"""
 - name: Remove one server from a service
   lvs.ha_web.ipvs:
     state: absent
-    services:
-      - address: 192.0.2.100
-        port: 80
-        destinations:
-          - address: 192.0.2.22
+    services: [{address: 192.0.2.100, port: 80, destinations: [{address: 192.0.2.22}]}]
 
 - name: Drain one server for up to a minute
   lvs.ha_web.ipvs:
     state: drained
     drain_timeout: 60
-    services:
-      - address: 192.0.2.100
-        port: 80
-        destinations:
-          - address: 192.0.2.22
+    services: [{address: 192.0.2.100, port: 80, destinations: [{address: 192.0.2.22}]}]
 
 - name: Balance by firewall mark, tunnelled to remote servers
   lvs.ha_web.ipvs:
@@ -314,39 +306,23 @@ withheld:
   returned: when the kernel was asked
   type: list
   elements: str
-  sample:
-    - -E -t 10.9.1.1:80 -s rr
+  sample: ["-E -t 10.9.1.1:80 -s rr"]
 failed_operations:
   description: What the kernel refused.
   returned: when the kernel was asked
   type: list
   elements: dict
   contains:
-    operation:
-      description: In C(ipvsadm) syntax.
-      type: str
-      sample: -a -t 10.9.1.1:80 -r 10.9.2.9:80 -g -w 1
-    item:
-      description: The service and the destination, or the daemon.
-      type: str
-      sample: 10.9.1.1:80/tcp -> 10.9.2.9:80
-    message:
-      description: What the kernel said.
-      type: str
-      sample: "add refused: to this host, its address is not a unicast one (Invalid argument)."
-    remedy:
-      description: What to do about it.
-      type: str
-      sample: >-
-        Look at ip route get ADDRESS and at ip address: broadcast addresses take no connections, and in a network
-        namespace without any address of its own nothing is known.
+    operation: {description: In C(ipvsadm) syntax., type: str, sample: "-a -t 10.9.1.1:80 -r 10.9.2.9:80 -g -w 1"}
+    item: {description: "The service and destination, or the daemon.", type: str}
+    message: {description: The kernel's reason., type: str}
+    remedy: {description: How to fix it., type: str}
 pending:
   description: What was not done because something else of the same service was refused. The next run does it.
   returned: when the kernel was asked
   type: list
   elements: str
-  sample:
-    - -d -t 10.9.1.1:80 -r 10.9.2.1:80
+  sample: ["-d -t 10.9.1.1:80 -r 10.9.2.1:80"]
 drained:
   description: Destinations that got time to finish their connections. None in check mode.
   returned: when the kernel was asked

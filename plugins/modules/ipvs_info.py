@@ -60,18 +60,7 @@ services:
       protocol: tcp
       scheduler: wlc
       destinations:
-        - address: 192.0.2.22
-          port: 80
-          forwarding: dr
-          weight: 2
-          upper_threshold: 100
-          lower_threshold: 0
-        - address: 192.0.2.23
-          port: 80
-          forwarding: dr
-          weight: 1
-          upper_threshold: 0
-          lower_threshold: 0
+        - {address: 192.0.2.22, port: 80, forwarding: dr, weight: 2, upper_threshold: 100, lower_threshold: 0}
 sync_daemons:
   description: The connection synchronisation daemons that run.
   returned: success
@@ -98,7 +87,6 @@ rules:
   sample:
     - -A -t 192.0.2.100:80 -s wlc
     - -a -t 192.0.2.100:80 -r 192.0.2.22:80 -g -w 2 -x 100
-    - -a -t 192.0.2.100:80 -r 192.0.2.23:80 -g -w 1
     - --set 900 120 300
 statistics:
   description: Counters of each service and destination. Newer kernels update them every two seconds.

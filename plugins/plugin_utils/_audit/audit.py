@@ -59,15 +59,7 @@ def audit(
     limits: Limits,
     now: datetime | None = None,
 ) -> dict[str, Any]:
-    """Return the audit as plain data.
-
-    Args:
-        topology: as the fact has it.
-        readings: by node.
-        tiers: by node, its first tier.
-        limits: what is tolerated.
-        now: the controller's clock.
-    """
+    """Return the audit as plain data. ``readings`` and ``tiers`` are by node; ``now`` is the controller's time."""
     return _Audit(topology, readings, tiers, limits, now or datetime.now(timezone.utc)).result()
 
 

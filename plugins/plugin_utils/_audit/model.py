@@ -7,12 +7,9 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-# What a finding compares: files with the declaration, the kernel with the files, daemons, several nodes, and the rest.
-ASPECTS = ("rendered", "kernel", "services", "cluster", "node")
-
 
 class Finding(NamedTuple):
-    """Something that is not as it should be."""
+    """Something that is wrong. Its aspect is rendered, kernel, services, cluster or node: see docs/audit.md."""
 
     node: str
     subject: str

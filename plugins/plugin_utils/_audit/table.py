@@ -15,21 +15,9 @@ from .model import Finding, Note
 Services = dict[ServiceId, Service]
 _CHECK = "See the reason on the director (journalctl -u keepalived), and try the health check on the server."
 _RELOAD = "Reload keepalived; if that does not help, restart it, the backup first."
+_FIX = "Fix the real servers; they return when their health checks pass."
 _EVEN = "Make the track files equal on all directors: run drain.yml or restore.yml."
-_FIELDS = {
-    "forwarding": "forwarding",
-    "upper_threshold": "upper threshold",
-    "lower_threshold": "lower threshold",
-    "tunnel_type": "tunnel type",
-    "tunnel_port": "tunnel port",
-    "tunnel_checksum": "tunnel checksum",
-    "scheduler": "scheduler",
-    "scheduler_flags": "scheduler flags",
-    "one_packet": "one packet",
-    "persistence_timeout": "persistence timeout",
-    "persistence_netmask": "persistence netmask",
-    "persistence_engine": "persistence engine",
-}
+_FIELDS = [name for name in (*Destination._fields, *Settings._fields) if name != "weight"]
 
 
 class State(NamedTuple):
@@ -137,7 +125,7 @@ class _Comparing:
     def _differ(self, subject: str, wanted: Any, found: Any) -> bool:
         """Find the fields that differ, but for the weight; return whether any does."""
         different = False
-        for name, words in _FIELDS.items():
+        for name in _FIELDS:
             right, wrong = getattr(wanted, name, None), getattr(found, name, None)
             # Local is what the kernel makes of a host itself, whatever is declared.
             if right == wrong or (name == "forwarding" and wrong == "local"):
@@ -146,52 +134,50 @@ class _Comparing:
             if name.startswith("tunnel_") and getattr(found, "forwarding", "") != "tun":
                 continue
             different = True
-            self._find(subject, f"{words} {_shown(wrong)} in the kernel, {_shown(right)} declared", _RELOAD)
+            words = f"{name.replace('_', ' ')} {_shown(wrong)} in the kernel, {_shown(right)} declared"
+            self._find(subject, words, _RELOAD)
         return different
 
     def _servers(self, key: ServiceId, service: Expected, found: Mapping[DestinationId, Destination]) -> None:
         sorry = service.sorry
-        apologises = bool(sorry and sorry.name not in service.servers and _serves(found.get(sorry.name)))
+        sorry_active = bool(sorry and sorry.name not in service.servers and _serves(found.get(sorry.name)))
         for name, server in service.servers.items():
             subject = self._subject(key, name)
             if name in found and self._differ(subject, server.value, found[name]):
                 self._result.states[subject] = State("", found=True)
                 continue
-            self._result.states[subject] = self._judge(subject, server, found.get(name), service, apologises)
+            self._result.states[subject] = self._judge(subject, server, found.get(name), service, sorry_active)
         for name, value in found.items():
             if name in service.servers or (sorry and name == sorry.name):
                 continue
             words = f"in the kernel with weight {value.weight}, but not declared"
             self._find(self._subject(key, name), words, "Remove it: ipvsadm -d, or declare it.")
             self._result.states[self._subject(key, name)] = State("", found=True)
-        if apologises and sorry:
-            self._sorry(key, service, found)
+        if sorry_active and sorry:
+            self._sorry(self._subject(key, sorry.name), service, found)
 
-    def _sorry(self, key: ServiceId, service: Expected, found: Mapping[DestinationId, Destination]) -> None:
-        if service.sorry is None:
-            return
-        subject = self._subject(key, service.sorry.name)
+    def _sorry(self, subject: str, service: Expected, found: Mapping[DestinationId, Destination]) -> None:
         serving = [name for name in service.servers if _serves(found.get(name))]
         weight = sum(found[name].weight for name in serving)
         self._result.states[subject] = State("", found=True)
         if not serving:
             words = "the sorry server answers: no real server is left"
-            self._find(subject, words, "Fix the real servers; they return when their health checks pass.")
+            self._find(subject, words, _FIX)
         elif weight >= service.quorum:
             words = f"the sorry server answers too, though {len(serving)} real servers serve"
             # keepalived 2.2.7 leaves an active sorry server behind when it is reloaded.
             self._find(subject, words, "A reload left it behind: restart keepalived, the backup first.")
         else:
             words = f"the sorry server answers: the remaining weight {weight} is below the quorum {service.quorum}"
-            self._find(subject, words, "Fix the real servers; they return when their health checks pass.")
+            self._find(subject, words, _FIX)
 
     def _judge(
-        self, subject: str, server: Server, found: Destination | None, service: Expected, apologises: bool
+        self, subject: str, server: Server, found: Destination | None, service: Expected, sorry_active: bool
     ) -> State:
         declared, expected = server.value.weight, server.weight(self._values)
         if found is None:
             words = "not in the kernel: failed its health check"
-            if apologises and service.quorum > 1:
+            if sorry_active and service.quorum > 1:
                 words += f", or the quorum {service.quorum} is not met"
             self._find(subject, words, _CHECK)
             return State("gone", found=True)
@@ -232,11 +218,7 @@ def _shown(value: Any) -> str:
 
 
 def unequal(states: Mapping[str, Mapping[str, State]]) -> Iterator[Finding]:
-    """Yield what differs between directors, and is no difference from the configuration of any of them.
-
-    Args:
-        states: by director and subject.
-    """
+    """Yield what differs between directors although each matches its configuration. States are by director."""
     for subject in dict.fromkeys(subject for own in states.values() for subject in own):
         seen = {node: own[subject] for node, own in states.items() if subject in own}
         if any(state.found or state.uneven for state in seen.values()) or len({*seen.values()}) < 2:

@@ -18,7 +18,7 @@ from ...module_utils._found.node import SHARED
 from .._inventory import plain
 from .model import Step, steps, unit
 
-# Nobody else has files or units of such names. Of all others a copy, or the state, is kept.
+# Files and units with such names are ours alone. Of all others, a copy or the state is recorded.
 _OURS = re.compile("ha[-_]web")
 _UNITS = "/etc/systemd/system"
 # Kernel parameters that are 1 where nobody sets them; all others of the roles are 0.
