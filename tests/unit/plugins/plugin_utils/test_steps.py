@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.apply import Applier, FailedError
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.audit import said
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.footprint import footprint
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.model import Step, StepError, flushed, steps
@@ -243,3 +244,18 @@ def test_only_a_role_decides_the_mode_of_a_new_folder_that_has_none() -> None:
     (own,), (of_role,) = steps(declared), steps({**declared, "role": {"name": "a"}})
     assert (own.if_new, of_role.if_new) == ({}, {"mode": "0755"})
     assert "mode" not in of_role.arguments
+
+
+def test_a_reload_is_named_when_it_works_and_when_it_fails() -> None:
+    declared = steps({"steps": [{"template": FILE, "read_by": "shop"}]})
+    answers = [{"done": False, "readers": ["shop"]}]
+    applier = Applier(lambda: answers, lambda _step: {"changed": True}, check=False)
+    applier.apply(declared, reload=True)
+    assert applier.result["changes"] == ["write file /etc/a", "reload unit shop"]
+
+    def refusing(step: Step) -> dict[str, Any]:
+        return {"changed": True, "failed": "systemctl" in step.arguments.get("argv", ()), "stderr": "Job failed"}
+
+    with pytest.raises(FailedError) as failure:
+        Applier(lambda: answers, refusing, check=False).apply(declared, reload=True)
+    assert failure.value.result["msg"] == "Could not reload unit shop: Job failed"
