@@ -20,6 +20,36 @@
       ansible.builtin.import_tasks: ../tasks/order_by_vips.yml
       tags: [always]
 
+- name: Find the present and former hosts of virtual routers with hosts of their own
+  hosts: "{{ groups | lvs.ha_web.cluster_groups(retired=true) }}"
+  gather_facts: false
+  tags: [keepalived]
+  tasks:
+    - name: Look for a record of such routers
+      ansible.builtin.stat:
+        path: /var/lib/ha-web/vrrp
+        get_attributes: false
+        get_mime: false
+      register: ha_web_router_record
+
+    - name: Group the hosts of such routers
+      ansible.builtin.group_by:
+        key: ha_web_router_hosts
+      changed_when: false
+      when: ha_web_router_record.stat.exists or ha_web_topology.virtual_routers | selectattr('own_hosts')
+        | selectattr('members', 'contains', inventory_hostname) | length > 0
+
+- name: Mute the backups of virtual routers that change
+  hosts: &router_hosts "{{ ['ha_web_router_hosts'] | select('in', groups) }}"
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Mute the backups
+      ansible.builtin.import_role:
+        name: lvs.ha_web.keepalived
+        tasks_from: mute
+      tags: [keepalived]
+
 - name: Deploy directors one at a time, the master last
   hosts: ha_web_backups_first
   serial: 1
@@ -29,9 +59,10 @@
       tags: [ipvsadm]
     - role: lvs.ha_web.handover
       tags: [handover]
-    - role: lvs.ha_web.keepalived
+    - &keepalived
+      role: lvs.ha_web.keepalived
       vars:
-        __keepalived_agrees_later: true
+        __keepalived_in_site: true
         # All have listened above.
         keepalived_listen: 0
       tags: [keepalived]
@@ -44,5 +75,31 @@
     - name: Apply VRRP changes
       ansible.builtin.import_role:
         name: lvs.ha_web.keepalived
-        tasks_from: agree
+        tasks_from: apply_vrrp_changes
+      tags: [keepalived]
+
+- name: Order the other hosts of virtual routers
+  hosts: "{{ ['ha_web_routers'] | select('in', groups) }}"
+  gather_facts: false
+  tasks:
+    - name: Order the hosts
+      ansible.builtin.import_tasks: ../tasks/order_by_vips.yml
+      tags: [always]
+
+- name: Deploy the other hosts of virtual routers one at a time, the master last
+  hosts: "{{ ['ha_web_backups_first', '!directors'] if 'ha_web_routers' in groups else [] }}"
+  serial: 1
+  gather_facts: false
+  roles:
+    - *keepalived
+
+- name: Unmute the backups of virtual routers that have changed
+  hosts: *router_hosts
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Unmute the backups
+      ansible.builtin.import_role:
+        name: lvs.ha_web.keepalived
+        tasks_from: unmute
       tags: [keepalived]

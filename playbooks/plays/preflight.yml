@@ -62,14 +62,14 @@
       failed_when: false
 
 - name: Check VRIDs
-  hosts: directors
+  hosts: "{{ ['directors', 'ha_web_routers'] | select('in', groups) }}"
   gather_facts: false
   any_errors_fatal: true
   tasks:
     - name: Listen for foreign virtual routers
       ansible.builtin.import_role:
         name: lvs.ha_web.keepalived
-        tasks_from: ids
+        tasks_from: check_vrids
       tags: [keepalived]
 
 # All later plays may change something.

@@ -9,9 +9,9 @@
   ansible.builtin.add_host:
     name: "{{ item }}"
     groups: [ha_web_backups_first]
-  loop: "{{ hosts | reject('in', holders) | list + holders }}"
+  loop: "{{ reversed_hosts | reject('in', holders) | list + holders }}"
   changed_when: false
   vars:
-    hosts: "{{ ansible_play_hosts[::-1] }}"
-    holders: "{{ hosts | map('extract', hostvars) | selectattr('ha_web_vips_held')
+    reversed_hosts: "{{ ansible_play_hosts[::-1] }}"
+    holders: "{{ reversed_hosts | map('extract', hostvars) | selectattr('ha_web_vips_held')
       | map(attribute='inventory_hostname') }}"

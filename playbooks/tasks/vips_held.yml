@@ -11,4 +11,10 @@
 
 - name: Record the VIPs that the host holds
   ansible.builtin.set_fact:
-    ha_web_vips_held: "{{ ha_web_addresses_now.stdout | lvs.ha_web.vips_held(ha_web_topology) }}"
+    ha_web_vips_held: "{{ routers | map(attribute='vips') | flatten | map('split', '/') | map('first')
+      | select('in', held) }}"
+  vars:
+    # Of a director, only the directors' routers count.
+    routers: "{{ ha_web_topology.virtual_routers | selectattr('members', 'contains', inventory_hostname)
+      | selectattr('own_hosts', 'eq', inventory_hostname not in ha_web_topology.groups.directors) }}"
+    held: "{{ ha_web_addresses_now.stdout | regex_findall('(?m)^[0-9]+: (?!lo )[^ ]+ +inet6? ([^/ ]+)') }}"

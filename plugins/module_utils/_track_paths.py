@@ -14,6 +14,7 @@ from typing import Any
 FOLDER = "/var/lib/ha-web/track"
 # 1 gives up all VIPs to directors that live, 0 takes part again.
 STANDBY = f"{FOLDER}/director/standby"
+MUTE_FOLDER = "/var/lib/ha-web/vrrp"
 
 _FILE_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._:-]*")
 
@@ -35,3 +36,8 @@ def keepalived_weighs(service: Mapping[str, Any], server: Mapping[str, Any]) -> 
             *(check["dynamic_weight"] or check["track_file"] or check["raw"] for check in checks),
         )
     )
+
+
+def mute_file(router: str) -> str:
+    """Of a virtual router with hosts of its own: unless it holds 0, this host is in the state FAULT."""
+    return f"{MUTE_FOLDER}/{router}.muted"

@@ -20,11 +20,10 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
 
 from ..module_utils._problems import report
-from ._fields import Entry, Problems
+from ._fields import Problems
 from ._inventory import plain, untemplated
 from ._role import ROLES, Role, UnavailableError, role_file, specifications
 from ._topology.declared.fields import names
-from ._topology.declared.routers import PREEMPT_DELAYS
 from ._topology.tiers import TIERS, roles
 
 
@@ -199,17 +198,10 @@ def _may_enter(pool: Mapping[str, Any], share: Mapping[str, Any]) -> bool:
     return "all_squash" in share["options"] or bool(int(share["mode"], 8) & needed)
 
 
-def _keepalived(problems: Problems, value: _Value, topology: Mapping[str, Any], host: str) -> None:
-    name = "keepalived_preempt_delay"
-    problems.seconds(name, "", value(name), PREEMPT_DELAYS, 0)
-    name = "keepalived_interface"
-    Entry(problems, name, {"interface": value(name) or None}, ["interface"]).interface()
-
-
 def _handover(problems: Problems, value: _Value, topology: Mapping[str, Any], host: str) -> None:
     if topology["handover"]["serving"] and value("handover_enabled | bool") is False:
         problems.add("handover_enabled", "is false, and directors that serve need the role.", "Remove it.")
 
 
 # What a role finds in another way than by its __ROLE_errors, or only its daemon.
-_MORE = {"php": _php, "keepalived": _keepalived, "handover": _handover}
+_MORE = {"php": _php, "handover": _handover}

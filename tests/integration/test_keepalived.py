@@ -27,7 +27,7 @@ id keepalived_script >/dev/null 2>&1 || useradd --system keepalived_script
 @pytest.fixture(scope="module", autouse=True)
 def track_files() -> None:
     """As the role does before: keepalived 2.3 complains of each that is not there."""
-    for name in {name for file in FILES for name in re.findall(r"/var/lib/ha-web/track/[^\s\"]+", file.read_text())}:
+    for name in {name for file in FILES for name in re.findall(r"/var/lib/ha-web/[^\s\"]+", file.read_text())}:
         Path(name).parent.mkdir(parents=True, exist_ok=True)
         Path(name).write_text("0\n")
 

@@ -18,7 +18,7 @@ from .._topology.tiers import TIERS
 from . import node as nodes
 from . import table
 from .model import Finding, Note
-from .routers import Holding, on_servers
+from .routers import Holding, muted, on_others
 
 CONFIGURATION = "/etc/keepalived/keepalived.conf"
 # Of the JSON.
@@ -162,18 +162,19 @@ class _Audit:
         ]
         result = []
         for router in self._topology["virtual_routers"]:
+            members = router["members"]
             heard = {
                 name: self._readings[name].heard
-                for name in self._directors
+                for name in members
                 if name in self._good and not self._readings[name].deaf
             }
-            unread = [name for name in self._directors if name in self._readings and name not in self._good]
-            holding = Holding(router, addresses, heard, unread, standby)
+            unread = [name for name in members if name in self._readings and name not in self._good]
+            holding = Holding(router, addresses, heard, unread, () if router["own_hosts"] else standby)
+            self._keep(muted(router, {name: read["values"] for name, read in self._good.items()}))
             self._keep(holding.findings())
             self._keep(holding.notes())
             result.append((router, holding))
-        vips = [vip.partition("/")[0] for router, _holding in result for vip in router["vips"]]
-        self._keep(on_servers(addresses, self._directors, vips, _TUNNELS))
+            self._keep(on_others(router, addresses, _TUNNELS))
         return result
 
     def _tables(self, routers: Sequence[tuple[Mapping[str, Any], Holding]]) -> None:
@@ -229,7 +230,7 @@ class _Audit:
         }
         described["clock"] = self._good[name].get("clock")
         described["ntp_synchronised"] = self._good[name]["ntp_synchronised"]
-        if name in self._directors:
+        if any(name in router["members"] for router, _holding in routers):
             described["routers"] = {
                 router["name"]: "MASTER" if holding.holds(name) else "BACKUP"
                 for router, holding in routers

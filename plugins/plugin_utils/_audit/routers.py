@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Who holds the VIPs, and whether the directors agree about it."""
+"""Who holds the VIPs, and whether a router's hosts agree about it."""
 
 from __future__ import annotations
 
@@ -9,23 +9,24 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ...module_utils._ipvs.declaration import canonical
+from ...module_utils._track_paths import mute_file
 from .model import Finding, Note
 
 _SEPARATED = (
-    "Check that the directors receive each other's adverts: their firewalls must allow protocol 112, and their"
+    "Check that the {member}s receive each other's adverts: their firewalls must allow protocol 112, and their"
     " unicast peers must be each other's addresses."
 )
 _BY_HAND = "If it was added by hand: ip address delete {vip} dev INTERFACE."
 
 
 class Holding:
-    """One virtual router on all directors that could be read.
+    """One virtual router on all its hosts that could be read.
 
     Args:
         router: that of the topology.
         addresses: by node, its addresses as the module audit_info returns them.
-        heard: by director, the speakers that the module vrrp_info has heard.
-        unread: directors that could not be read.
+        heard: by host, the speakers that the module vrrp_info has heard.
+        unread: hosts that could not be read.
         standby: directors that were told to stand by.
     """
 
@@ -38,6 +39,12 @@ class Holding:
         standby: Sequence[str] = (),
     ) -> None:
         self._router = router
+        self._subject = _subject(router)
+        # In place of a node, for what is wrong with all of them.
+        self._all, self._member = (
+            (f"router {router['name']}", "host") if router["own_hosts"] else ("directors", "director")
+        )
+        self._separated = _SEPARATED.format(member=self._member)
         self._heard = heard
         self._asked = {*addresses, *unread}
         self._unread = [name for name in unread if name in router["members"]]
@@ -54,14 +61,14 @@ class Holding:
 
     @property
     def holders(self) -> list[str]:
-        """The directors that hold any of the VIPs, those of the most first."""
+        """The hosts that hold any of the VIPs, those of the most first."""
         found = {
             node: sum(bool(held[node]) for held in self._held.values()) for held in self._held.values() for node in held
         }
         return sorted((node for node, number in found.items() if number), key=lambda node: -found[node])
 
     def holds(self, node: str) -> bool:
-        """Tell whether a director holds all VIPs of the router."""
+        """Tell whether a host holds all VIPs of the router."""
         return all(held.get(node) for held in self._held.values())
 
     def findings(self) -> Iterator[Finding]:
@@ -81,16 +88,16 @@ class Holding:
             holders = [node for node, interfaces in held.items() if interfaces]
             if len(holders) > 1:
                 words = f"held by {' and '.join(holders)}"
-                yield Finding("directors", vip, words, f"{_BY_HAND.format(vip=vip)} {_SEPARATED}", "cluster")
+                yield Finding(self._all, vip, words, f"{_BY_HAND.format(vip=vip)} {self._separated}", "cluster")
             elif not set(self._router["members"]) <= self._asked:
                 continue  # a director that the limit leaves out may hold it
             elif not holders and not self._unread:
-                words = "no director holds it"
-                remedy = "Check keepalived on all directors: journalctl -u keepalived."
-                yield Finding("directors", vip, words, remedy, "cluster")
+                words = f"no {self._member} holds it"
+                remedy = f"Check keepalived on all {self._member}s: journalctl -u keepalived."
+                yield Finding(self._all, vip, words, remedy, "cluster")
             elif not holders:
-                words = f"no reachable director holds it; unreachable: {' '.join(self._unread)}"
-                yield Finding("directors", vip, words, "Make them reachable.", "cluster")
+                words = f"no reachable {self._member} holds it; unreachable: {' '.join(self._unread)}"
+                yield Finding(self._all, vip, words, "Make them reachable.", "cluster")
 
     def _about_adverts(self, holder: str) -> Iterator[Finding]:
         for node, speakers in self._heard.items():
@@ -104,13 +111,9 @@ class Holding:
             if node == holder:
                 for one in heard:
                     words = f"holds the VIPs, but {self._named(one)} advertises them too"
-                    yield Finding(node, self._subject, words, _SEPARATED, "cluster")
+                    yield Finding(node, self._subject, words, self._separated, "cluster")
             else:
                 yield from self._of_backup(node, holder, heard)
-
-    @property
-    def _subject(self) -> str:
-        return f"VRRP {self._router['name']} (VRID {self._router['vrid']})"
 
     def _of_backup(self, node: str, holder: str, heard: Sequence[Mapping[str, Any]]) -> Iterator[Finding]:
         # IPv6 multicast adverts come from link-local addresses, which the inventory does not have.
@@ -119,10 +122,10 @@ class Holding:
         for one in heard:
             if one not in said:
                 words = f"receives adverts from {self._named(one)}, but the master is {holder}"
-                yield Finding(node, self._subject, words, _SEPARATED, "cluster")
+                yield Finding(node, self._subject, words, self._separated, "cluster")
         if not said:
             words = f"receives no adverts from the master {holder}: it would take the VIPs too"
-            yield Finding(node, self._subject, words, _SEPARATED, "cluster")
+            yield Finding(node, self._subject, words, self._separated, "cluster")
             return
         yield from self._advert(holder, said[0])
 
@@ -155,17 +158,29 @@ class Holding:
         return self._sender(said) or str(said["source"])
 
 
-def on_servers(
-    nodes: Mapping[str, Sequence[Mapping[str, str]]],
-    directors: Sequence[str],
-    vips: Sequence[str],
-    tunnels: Sequence[str],
+def muted(router: Mapping[str, Any], values: Mapping[str, Mapping[str, str | None]]) -> Iterator[Finding]:
+    """Yield the hosts that a run has left muted. ``values`` are the contents of track files, by node."""
+    for node in router["members"]:
+        if (values.get(node, {}).get(mute_file(router["name"])) or "0").strip() != "0":
+            words = "muted: it cannot become master. A change of the router's settings was not finished"
+            yield Finding(node, _subject(router), words, "Run site.yml.", "cluster")
+
+
+def on_others(
+    router: Mapping[str, Any], nodes: Mapping[str, Sequence[Mapping[str, str]]], tunnels: Sequence[str]
 ) -> Iterator[Finding]:
-    """Yield VIPs that a node which is no director would answer ARP for."""
+    """Yield the router's VIPs that a node which is none of its hosts would answer ARP for."""
+    vips = [vip.partition("/")[0] for vip in router["vips"]]
     for node, addresses in nodes.items():
         for one in addresses:
-            if node in directors or one["address"] not in vips or one["interface"] in ("lo", *tunnels):
+            if node in router["members"] or one["address"] not in vips or one["interface"] in ("lo", *tunnels):
                 continue
             words = f"on {one['interface']}, where clients may reach it directly; it belongs on lo"
+            if router["own_hosts"]:
+                words = f"on {one['interface']}, but {node} is no host of the virtual router {router['name']}"
             remedy = f"ip address delete {one['address']} dev {one['interface']}, and find out what added it."
             yield Finding(node, one["address"], words, remedy, "cluster")
+
+
+def _subject(router: Mapping[str, Any]) -> str:
+    return f"VRRP {router['name']} (VRID {router['vrid']})"

@@ -114,7 +114,7 @@ class _Planner:
         self.directors = {one.name: one for one in directors}
         self.options = options
         self.names = [director["name"] for director in topology["directors"]]
-        self.routers: list[Mapping[str, Any]] = topology["virtual_routers"]
+        self.routers: list[Mapping[str, Any]] = [one for one in topology["virtual_routers"] if not one["own_hosts"]]
         self.errors: list[str] = []
         self.readings: dict[str, Reading] = {}
 

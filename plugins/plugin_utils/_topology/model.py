@@ -298,7 +298,7 @@ class Notify:
 
 @dataclass(frozen=True)
 class Member:
-    """A director's part in a virtual router. Without an interface it is the role's keepalived_interface."""
+    """A host's part in a virtual router. Without an interface it is the role's keepalived_interface."""
 
     address: str
     interface: str
@@ -311,6 +311,8 @@ class RouterSettings:
     """What the topology says of a virtual router just as it was declared."""
 
     name: str
+    # Whether it has hosts of its own. Then it carries no virtual service, and a director's standby does not move it.
+    own_hosts: bool
     vrid: int
     version: int
     advert_int_s: float
@@ -588,7 +590,7 @@ class FailoverMail:
 
 @dataclass(frozen=True)
 class Bounds:
-    """The slowest of all virtual routers and services."""
+    """The slowest of the directors' virtual routers, and of all services."""
 
     failover_s: float
     ejection_s: float

@@ -40,6 +40,8 @@ TIERS = {
         ),
         # No group of the inventory: virtual services name these hosts.
         Tier("servers", "ha_web_servers", "Other real servers", ["nfs", "realserver"]),
+        # No group of the inventory either: virtual routers name these hosts, and they are no directors.
+        Tier("routers", "ha_web_routers", "Hosts of virtual routers", ["keepalived"], ["keepalived"]),
         Tier("storage", "storage", "Storage", ["nfs"], ["nfs-server"]),
         Tier("monitor", "monitor", "Monitor", []),
     )

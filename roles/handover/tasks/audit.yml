@@ -12,6 +12,7 @@
   register: __handover_audit
   no_log: true
   vars:
-    interfaces: "{{ places.interfaces if __handover_wanted else [] }}"
-    places: "{{ ha_web_topology | lvs.ha_web.vrrp_places(inventory_hostname, usual) }}"
+    interfaces: "{{ (named | select | list + ([usual] if '' in named else [])) | unique if __handover_wanted else [] }}"
+    named: "{{ ha_web_topology.virtual_routers | rejectattr('own_hosts') | map(attribute='members') | map('dict2items')
+      | flatten | selectattr('key', 'eq', inventory_hostname) | map(attribute='value.interface') }}"
     usual: "{{ ansible_facts | lvs.ha_web.interface_with(ha_web_topology.nodes[inventory_hostname].address) }}"

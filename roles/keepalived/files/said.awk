@@ -1,6 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Of a keepalived.conf what a simple reload is not enough for.
+# The settings of a keepalived.conf for which a plain reload is not enough.
+
+# Those routers change by tasks/mute.yml.
+$0 == "# With hosts of its own." { skipped = 1 }
+skipped { skipped = $0 != "}"; next }
 
 # What directors must have in common to accept adverts: when sorted, the same on all of them.
 $1 == "vrrp_instance" { router = $2 }

@@ -21,7 +21,7 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from ipaddress import ip_address, ip_interface
 from pathlib import Path
@@ -38,12 +38,16 @@ _IPV4_GROUP, _IPV6_GROUP = "224.0.0.18", "ff02::12"
 
 
 class Order(NamedTuple):
-    """What the playbook has said: ``routers`` are those of the topology, ``standby`` is an operator's 0 or 1."""
+    """What the playbook has said: ``routers`` are the directors', ``standby`` is an operator's 0 or 1.
+
+    ``other_vips`` are those of routers with hosts of their own, whose adverts may come from a director too.
+    """
 
     host: str
     routers: list[dict[str, Any]]
     standby_file: str
     standby: int
+    other_vips: Sequence[str] = ()
 
 
 class Advert(NamedTuple):
@@ -77,6 +81,7 @@ class Guard:
         members = [router["members"][order.host] for router in order.routers]
         self._peers = {_plain(peer["address"]) for member in members for peer in member["peers"]}
         self._vips = {_plain(vip) for router in order.routers for vip in router["vips"]}
+        self._other_vips = set(map(_plain, order.other_vips)) - self._vips
         self._new = {
             (one["mode"], one["version"], one["vrid"], one["advert_int_s"], _plain(one["vips"][0]), _password(one))
             for one in order.routers
@@ -88,7 +93,7 @@ class Guard:
     def hear(self, advert: Advert, now: float) -> None:
         """Take note of an advert, unless it is of somebody else's routers."""
         known = advert.source in self._peers
-        if known or advert.address in self._vips:
+        if (known and advert.address not in self._other_vips) or advert.address in self._vips:
             # keepalived drops what a stranger sends by unicast.
             settings = advert[1:] if known or advert.mode == "multicast" else advert
             # Longer than a backup with the old settings takes to follow it.

@@ -1,31 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# A restart would drop the VIP and the whole IPVS table.
-- name: Reload keepalived
-  ansible.builtin.systemd_service:
-    name: keepalived
-    state: reloaded
-  when:
-    - "'running' in __keepalived_runs.stdout_lines"
-    - __keepalived_restarted is not defined
-    - not __keepalived_anew
-
-- name: Remove keepalived's FIFOs, which it has let go of
+- name: Remove keepalived's unused FIFOs
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent
   loop: "{{ __keepalived_fifos.values() | list }}"
-  when: not ha_web_topology.monitor.enabled
+  when: not __keepalived_monitored
 
-# By its watcher it is done when the configuration changes.
-- name: Show keepalived's configuration
+# Its path unit does so when the file changes, but not when the unit is new.
+- name: Copy keepalived.conf for the monitor
   ansible.builtin.systemd_service:
     name: ha-web-keepalived-shown.service
     state: started
-  when: ha_web_topology.monitor.enabled and not ansible_check_mode
-
-- name: Forget what operators have said of servers that have left
-  ansible.builtin.include_tasks: forget.yml
-  when: not __keepalived_anew
-  listen: Reload keepalived
+  when: __keepalived_monitored and not ansible_check_mode

@@ -7,19 +7,20 @@ argument_specs:
     version_added: 0.1.0
     description:
       - Runs keepalived on the directors. VIPs, virtual services, priorities and peers come from the topology.
+      - On other hosts of a virtual router it runs keepalived for VRRP alone, without IPVS.
     options:
       keepalived_interface:
         description:
           - The network interface for VRRP adverts, the VIPs and the synchronisation of connections.
           - By default the one that holds the host's own address.
         type: str
-        default: "{{ ansible_facts | lvs.ha_web.interface_with(__keepalived_self.address) }}"
+        default: "{{ ansible_facts | lvs.ha_web.interface_with(__keepalived_address) }}"
       keepalived_listen:
         description:
-          - Seconds to listen for others on the network that speak VRRP with the id of one of our virtual routers,
-            before anything is changed. The role refuses to add a second speaker.
-          - At least three adverts of the slowest of our routers are waited for. 0 listens not at all.
-          - A director that speaks with an id already does not listen for it again.
+          - Seconds to listen for foreign adverts with one of our VRIDs, before anything is changed. The role fails if
+            it hears one.
+          - It waits at least three advert intervals of our slowest router. V(0) turns the check off.
+          - A VRID that the host uses already is not checked again.
         type: float
         default: 3.5
       keepalived_preempt:
@@ -37,7 +38,7 @@ argument_specs:
       keepalived_restart:
         description:
           - Restart keepalived in this run, for changes that a reload does not take up.
-          - A director is restarted only while another one that is well can take the VIPs, and the run goes on when its
+          - A director is restarted only while another healthy one can take the VIPs, and the run goes on when its
             services have their servers again. A keepalived that has been replaced by another version is restarted so
             in any case.
         type: bool
@@ -52,15 +53,15 @@ argument_specs:
         default: 30
       keepalived_drain_reload: &drain_reload
         description:
-          - Units of systemd that are reloaded, where they run, on servers that leave and stand in the groups C(web) or
-            C(retired). Daemons that close connections at rest and finish the others when they are reloaded, as nginx
+          - systemd units that are reloaded, where they run, on servers that leave and stand in the groups C(web) or
+            C(retired). Daemons that close idle connections and finish the others when they are reloaded, as nginx
             and apache do, end a drain early and spare clients a connection that is cut.
         version_added: 0.2.0
         type: list
         elements: str
         default: [nginx]
   drain:
-    short_description: Send nothing new to servers that leave, and wait for the connections that they have
+    short_description: Drain the servers that leave the pool
     version_added: 0.2.0
     description:
       - Servers that the kernel's table holds and the topology no longer declares get the weight 0. So do those whose
@@ -71,21 +72,22 @@ argument_specs:
       keepalived_drain_timeout: *drain_timeout
       keepalived_drain_reload: *drain_reload
   standby:
-    short_description: A director gives its VIPs to another, or takes part again
+    short_description: Put a director on standby, or end its standby
     version_added: 0.3.0
     description:
       - Through a file that keepalived watches, so that it outlasts a reload, a restart and a reboot. A director on
         standby is still a backup, unless preemption is off; then it is one again as soon as its VIPs have moved.
       - It refuses where no other director is ready to take the VIPs.
       - Connections of the last moments before the move stay with the director that gives them up, which gets their
-        packets from the others. It is waited for their end, C(keepalived_drain_timeout) seconds at most.
+        packets from the others. The role waits for them, C(keepalived_drain_timeout) seconds at most.
+      - Virtual routers with hosts of their own do not move. On a host that is no director it does nothing.
     options:
       keepalived_standby:
-        description: Whether it gives them up. If not, it takes part again, and waits for those it has by priority.
+        description: Whether the director gives up its VIPs. With V(false) it waits for those that it has by priority.
         type: bool
         required: true
   uninstall:
-    short_description: Leave a node as the role found it
+    short_description: Uninstall keepalived
     version_added: 0.3.0
     description:
       - keepalived.conf comes back as it was found. Where other directors stay, that is, are not in the run, one of

@@ -1,34 +1,36 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Check what the role relies on
+- name: Run preflight checks
   ansible.builtin.import_tasks: preflight.yml
 
-- name: Install keepalived, and what is about it
+- name: Install keepalived and its helpers
   lvs.ha_web.ensure:
     role: "{{ __keepalived_role | lvs.ha_web.footprint(__keepalived_steps) }}"
     steps: "{{ __keepalived_steps.install }}"
   notify:
-    - Remove keepalived's FIFOs, which it has let go of
-    - Show keepalived's configuration
+    - Remove keepalived's unused FIFOs
+    - Copy keepalived.conf for the monitor
 
-- name: Create what keepalived watches and tells into
-  ansible.builtin.import_tasks: track_files.yml
+- name: Prepare what only a director's keepalived.conf needs
+  ansible.builtin.include_tasks: prepare_director.yml
+  when: __keepalived_director
 
-- name: Find the digests of the pages that checks compare
-  lvs.ha_web.page_digest:
-    pages: "{{ ha_web_topology.pages }}"
-  register: __keepalived_pages
-  when: ha_web_topology.pages | length > 0
+- name: Prepare the virtual routers with hosts of their own
+  ansible.builtin.include_tasks: mute.yml
+  when: &alone __keepalived_self.own_routers | length > 0 and not __keepalived_in_site | default(false)
 
 - name: Write keepalived.conf
   lvs.ha_web.ensure:
     role: "{{ __keepalived_role }}"
     steps: "{{ __keepalived_steps.configure }}"
     reload: false
-  notify:
-    - Reload keepalived
-    - Show keepalived's configuration
+  register: __keepalived_written
+  notify: Copy keepalived.conf for the monitor
 
-- name: Start the service
+- name: Start or reload keepalived
   ansible.builtin.import_tasks: service.yml
+
+- name: Finish the changes of virtual routers with hosts of their own
+  ansible.builtin.include_tasks: unmute.yml
+  when: *alone

@@ -1,15 +1,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Stop on a host that is no director
+- name: Check that the host has a virtual router
   ansible.builtin.assert:
-    that: inventory_hostname in groups['directors']
-    fail_msg: "{{ inventory_hostname }} is not in the group directors, where keepalived belongs."
+    that: __keepalived_director or __keepalived_self.own_routers | length > 0
+    fail_msg: >-
+      {{ inventory_hostname }} has no virtual router. Put it into the group directors, or into the hosts of one of
+      ha_web_virtual_routers.
     quiet: true
 
-- name: See that the ids of its virtual routers are free
-  ansible.builtin.import_tasks: ids.yml
+- name: Check that the VRIDs are free
+  ansible.builtin.import_tasks: check_vrids.yml
 
-- name: See that those hear it that are not in this run
-  ansible.builtin.include_tasks: apart.yml
-  when: __keepalived_apart | length > 0
+- name: Check the VRRP settings of directors that are not in this run
+  ansible.builtin.include_tasks: check_absent_directors.yml
+  when: __keepalived_absent | length > 0

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: See that another can take the VIPs
-  ansible.builtin.import_tasks: peers.yml
+- name: Check the other directors
+  ansible.builtin.import_tasks: check_peers.yml
 
-- name: Look whether it holds any
+- name: Read the host's addresses
   ansible.builtin.command:
     argv: [ip, -oneline, address]
   register: __keepalived_addresses
@@ -12,17 +12,17 @@
   check_mode: false
 
 # A keepalived that has not read its configuration may know of no standby.
-- name: See whether it can give them up
+- name: Decide whether to move the VIPs first
   ansible.builtin.set_fact:
-    __keepalived_rests: "{{ __keepalived_peers | length > 0 and 'unread' not in __keepalived_runs.stdout_lines
+    __keepalived_moves_vips: "{{ __keepalived_peers | length > 0 and 'unread' not in __keepalived_runs.stdout_lines
       and __keepalived_held | length > 0 }}"
 
 # Connections that are too young for the others to know of them would end with its table.
-- name: Give up VIPs
-  ansible.builtin.include_tasks: standby.yml
+- name: Put the director on standby
+  ansible.builtin.include_tasks: set_standby.yml
   vars:
     keepalived_standby: true
-  when: __keepalived_rests
+  when: __keepalived_moves_vips
 
 - name: Restart keepalived
   ansible.builtin.systemd_service:
@@ -31,11 +31,11 @@
     daemon_reload: true
   register: __keepalived_restarted
 
-- name: See that it balances again
+- name: Verify keepalived
   ansible.builtin.import_tasks: verify.yml
 
-- name: Take part again
-  ansible.builtin.include_tasks: standby.yml
+- name: End the director's standby
+  ansible.builtin.include_tasks: set_standby.yml
   vars:
     keepalived_standby: false
-  when: __keepalived_rests
+  when: __keepalived_moves_vips

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Look at the keepalived that runs, and whether it has read its configuration since that was written
+- name: Compare the running keepalived with its program and configuration
   ansible.builtin.shell:
     executable: /bin/bash
     cmd: |
@@ -17,15 +17,28 @@
   changed_when: false
   check_mode: false
 
-- name: Restart it where another has been installed since, or somebody wishes it
+- name: Restart keepalived after an upgrade or on request
   ansible.builtin.include_tasks: restart.yml
-  when: __keepalived_wants_restart and not __keepalived_anew
+  when: __keepalived_wants_restart and not __keepalived_vrrp_changed
 
-- name: Run keepalived, now and at every boot
+- name: Start and enable keepalived
   lvs.ha_web.ensure:
     role: "{{ __keepalived_role }}"
     steps: "{{ __keepalived_steps.run }}"
 
-- name: Agree with the other directors
-  ansible.builtin.import_tasks: agree.yml
-  when: not __keepalived_agrees_later | default(false)
+- name: Apply VRRP changes on all directors
+  ansible.builtin.include_tasks: apply_vrrp_changes.yml
+  when: __keepalived_director and not __keepalived_in_site | default(false)
+
+# A restart would drop the VIPs and the whole IPVS table.
+- name: Reload keepalived
+  ansible.builtin.systemd_service:
+    name: keepalived
+    state: reloaded
+  when:
+    - __keepalived_written.unread | length > 0
+    - __keepalived_restarted is not defined and not __keepalived_vrrp_changed
+
+- name: Remove stale track files
+  ansible.builtin.include_tasks: remove_stale_track_files.yml
+  when: __keepalived_director and __keepalived_written is changed and not __keepalived_vrrp_changed

@@ -2,13 +2,13 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 # Without a request lost, where another director goes on.
-- name: Give the VIPs to those that stay
-  ansible.builtin.include_tasks: resign.yml
+- name: Hand the VIPs over to the remaining directors
+  ansible.builtin.include_tasks: hand_over_vips.yml
   vars:
     __keepalived_peers: "{{ __keepalived_staying }}"
-  when: __keepalived_staying | length > 0
+  when: __keepalived_director and __keepalived_staying | length > 0
 
-- name: Leave the node as it was found
+- name: Uninstall keepalived
   ansible.builtin.include_role:
     name: lvs.ha_web.packages
     tasks_from: uninstall

@@ -3,13 +3,15 @@
 ---
 __keepalived_steps:
   install:
-    - apt: {name: [keepalived, nftables]}
+    - apt: {name: "{{ ['keepalived', 'nftables'] if __keepalived_director else ['keepalived'] }}"}
     - user: {name: "{{ __keepalived_script_user }}"}
+    - file: {path: /etc/systemd/system/keepalived.service.d, state: directory}
     # Operators write into the track files by replacing them.
     - group: {name: ha-web-operators}
+      when: &director "{{ __keepalived_director }}"
     - file: {path: "{item}", state: directory}
+      when: *director
       each:
-        - /etc/systemd/system/keepalived.service.d
         - /usr/local/lib/ha-web
         - "{{ __keepalived_track_folder | dirname }}"
         - "{{ __keepalived_track_folder }}"
@@ -17,16 +19,21 @@ __keepalived_steps:
     - file: {path: "{item}", state: directory, group: ha-web-operators, mode: "0775"}
       each: "{{ __keepalived_self.track_files | map('dirname') | unique }}"
     - copy: {src: stop.sh, dest: "{{ __keepalived_stop }}", mode: "0755"}
+      present: *director
     - template: {src: unit.conf.j2, dest: /etc/systemd/system/keepalived.service.d/ha-web.conf}
     - copy: {src: reset.py, dest: "{{ __keepalived_reset }}", mode: "0755"}
       restarts: ha-web-reset
+      present: *director
     - template: {src: reset.service.j2, dest: /etc/systemd/system/ha-web-reset.service}
       restarts: ha-web-reset
+      present: *director
     - copy: {src: vrrp_guard.py, dest: "{{ __keepalived_guard }}", mode: "0755"}
+      present: *director
     - template: {src: vrrp-guard.service.j2, dest: /etc/systemd/system/ha-web-vrrp-guard.service}
+      present: *director
     # What the Graphic Monitor reads of keepalived.
     - group: {name: "{{ __keepalived_readers }}"}
-      when: &monitored "{{ ha_web_topology.monitor.enabled }}"
+      when: &monitored "{{ __keepalived_monitored }}"
     - template: {src: tmpfiles.conf.j2, dest: "{{ __keepalived_tmpfiles }}"}
       present: *monitored
     - copy: {src: show.py, dest: "{{ __keepalived_show }}", mode: "0755"}
@@ -36,7 +43,7 @@ __keepalived_steps:
       restarts: ha-web-keepalived-shown.path
       present: *monitored
     - file: {path: "{{ __keepalived_shown }}", state: absent}
-      when: "{{ not ha_web_topology.monitor.enabled }}"
+      when: "{{ not __keepalived_monitored }}"
     - systemd_service: {name: ha-web-keepalived-shown.path, state: started, enabled: true}
       present: *monitored
   configure:
@@ -50,29 +57,33 @@ __keepalived_steps:
       secret: "{{ __keepalived_has_password }}"
       read_by: keepalived
   run:
-    # Who has something new to say starts in one step with the others.
-    - systemd_service: {name: keepalived, state: "{{ none if __keepalived_anew else 'started' }}", enabled: true}
+    # A director with new VRRP settings starts together with the others.
+    - systemd_service:
+        {name: keepalived, state: "{{ none if __keepalived_vrrp_changed else 'started' }}", enabled: true}
     - systemd_service: {name: ha-web-reset, state: started, enabled: true}
+      present: *director
     - systemd_service: {name: ha-web-vrrp-guard, enabled: true}
+      present: *director
 __keepalived_role:
   name: keepalived
-  owns:
-    - "{{ __keepalived_track_folder }}"
-    - "{{ __keepalived_said }}"
-    - "{{ __keepalived_crashed }}"
-    - "{{ __keepalived_guard_order }}"
-    - "{{ __keepalived_shown }}"
-    - "{{ __keepalived_fifos.vrrp }}"
-    - "{{ __keepalived_fifos.lvs }}"
+  owns: "{{ [__keepalived_track_folder, __keepalived_said, __keepalived_crashed, __keepalived_guard_order,
+    __keepalived_shown, __keepalived_fifos.vrrp, __keepalived_fifos.lvs]
+    + __keepalived_self.own_routers | map(attribute='mute_file') | map('dirname') | unique }}"
   # keepalived 2.3 writes it.
   replaces: [/etc/iproute2/rt_addrprotos.d/keepalived.conf]
   directories: [/etc/iproute2/rt_addrprotos.d]
 
-__keepalived_self: "{{ ha_web_topology | lvs.ha_web.director(inventory_hostname, keepalived_preempt | bool) }}"
+__keepalived_self: "{{ lookup('lvs.ha_web.role', 'keepalived') }}"
+__keepalived_address: "{{ ha_web_topology.nodes[inventory_hostname].address }}"
+__keepalived_director: "{{ inventory_hostname in ha_web_topology.groups.directors }}"
+__keepalived_monitored: "{{ __keepalived_director and ha_web_topology.monitor.enabled }}"
 __keepalived_peers: "{{ __keepalived_self.peers }}"
 __keepalived_has_password: "{{ ha_web_topology.virtual_routers | map(attribute='authentication') is any }}"
-__keepalived_places: "{{ ha_web_topology | lvs.ha_web.vrrp_places(inventory_hostname, keepalived_interface) }}"
-__keepalived_held: "{{ __keepalived_addresses.stdout | lvs.ha_web.vips_held(ha_web_topology) }}"
+__keepalived_places: "{{ lookup('lvs.ha_web.role', 'keepalived', heard=[]) }}"
+# A director that is a real server too has the VIPs on lo as well.
+__keepalived_held: >-
+  {{ __keepalived_addresses.stdout | regex_findall('(?m)^[0-9]+: (?!lo )[^ ]+ +inet6? ([^/ ]+)')
+  | intersect(__keepalived_self.vips) }}
 
 __keepalived_script_user: keepalived_script
 __keepalived_readers: ha-web-exporter
@@ -101,41 +112,50 @@ __keepalived_checkers:
   bfd: BFD_CHECK
 
 # The services that have a server with any weight, one a line, and a word where it is on standby or muted.
-__keepalived_look:
+__keepalived_state_command:
   - sh
   - -c
   - >-
     systemctl is-active --quiet keepalived &&
     { ! grep --quiet --no-messages --line-regexp '[123]' {{ ha_web_topology.standby_file }} || echo standby; } &&
-    ipvsadm --save --numeric | awk '$1 == "-a" && !/ -w 0( |$)/ { print $2, $3 }' | sort --unique
-__keepalived_readiness: "{{ __keepalived_seen.results | lvs.ha_web.readiness(inventory_hostname, __keepalived_peers) }}"
+    {{ 'ipvsadm --save --numeric' if __keepalived_director else 'true' }} |
+    awk '$1 == "-a" && !/ -w 0( |$)/ { print $2, $3 }' | sort --unique
+__keepalived_readiness: "{{ lookup('lvs.ha_web.role', 'keepalived', states=__keepalived_seen.results | default([]),
+  peers=__keepalived_peers).readiness }}"
 
 # What changes places in the table: at first by the topology alone, then also by what keepalived has managed.
 __keepalived_services: "{{ __keepalived_table.services | default([]) }}"
 __keepalived_undeclared: "{{ __keepalived_services | lvs.ha_web.pool_changes(ha_web_topology.virtual_services) }}"
 __keepalived_pool: "{{ __keepalived_services | lvs.ha_web.pool_changes(ha_web_topology.virtual_services,
   __keepalived_former.stdout | default(none), __keepalived_weighed.orders | default({}) | list) }}"
-__keepalived_leaving_hosts: "{{ __keepalived_pool.leave | lvs.ha_web.hosts_of(hostvars, ha_web_topology.groups) }}"
+__keepalived_leaving_hosts: "{{ lookup('lvs.ha_web.role', 'keepalived',
+  leaving=__keepalived_pool.leave).leaving_hosts }}"
 
-# Of keepalived.conf what a simple reload is not enough for: what the keepalived that runs has read of it, and what
-# stands there now. Where directors have something new to say to each other, they read it in one step: tasks/agree.yml.
+# The settings for which a plain reload is not enough: as the running keepalived has read them, and as the file has
+# them. Directors apply new VRRP settings together: tasks/apply_vrrp_changes.yml.
 __keepalived_said: /run/ha-web-keepalived.said
 __keepalived_crashed: /run/ha-web-keepalived.crashed
 __keepalived_says: "awk {{ lookup('ansible.builtin.file', 'said.awk') | quote }} /etc/keepalived/keepalived.conf | sort"
 __keepalived_has_read: >-
   test "$(stat --format=%Y /etc/keepalived/keepalived.conf)" -le
   "$(systemctl show --property=StateChangeTimestamp --value --timestamp=unix keepalived | tr --delete @)"
-__keepalived_anew: "{{ __keepalived_peers | length > 0 and not ansible_check_mode
+__keepalived_vrrp_changed: "{{ __keepalived_peers | length > 0 and not ansible_check_mode
   and 'anew' in __keepalived_runs.stdout_lines | default([]) }}"
 __keepalived_wants_restart: "{{ 'running' in __keepalived_runs.stdout_lines and (keepalived_restart | bool
   or __keepalived_runs.stdout_lines | intersect(['replaced', 'restart']) | length > 0) }}"
-# Who does not read it in that step: directors that are in another batch, or not in this run.
-__keepalived_apart: "{{ __keepalived_peers
-  | difference((__keepalived_agrees_later | default(false)) | ternary(ansible_play_hosts, ansible_play_batch)) }}"
+# Directors that would not apply them together with this one: those of another batch, or not in this run.
+__keepalived_absent: "{{ __keepalived_peers
+  | difference((__keepalived_in_site | default(false)) | ternary(ansible_play_hosts, ansible_play_batch)) }}"
 __keepalived_batch: "{{ ansible_play_batch | select('in', ha_web_topology.groups.directors) }}"
-# Who goes on speaking meanwhile: who holds most VIPs, or the first by priority.
-__keepalived_speaker: "{{ (__keepalived_batch | map('extract', hostvars) | sort(attribute='__keepalived_rank')
+# The director that goes on sending adverts meanwhile: the one with most VIPs, or the first by priority.
+__keepalived_master: "{{ (__keepalived_batch | map('extract', hostvars) | sort(attribute='__keepalived_rank')
   | last).inventory_hostname }}"
 
-# Directors that go on when this one, with all others of the run, is given up.
+# Virtual routers with hosts of their own: the cluster's hosts that are at work together, and what changes on any.
+__keepalived_hosts: "{{ ansible_play_batch | select('in', ha_web_topology.groups.all) }}"
+__keepalived_hostvars: "{{ __keepalived_hosts | map('extract', hostvars) }}"
+__keepalived_changing: "{{ __keepalived_hostvars | map(attribute='__keepalived_changes.changing', default=[])
+  | flatten | unique }}"
+
+# Directors that remain when those of this run are uninstalled.
 __keepalived_staying: "{{ ha_web_topology.directors | map(attribute='name') | difference(ansible_play_hosts_all) }}"

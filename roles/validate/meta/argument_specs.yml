@@ -49,6 +49,7 @@ argument_specs:
           - By default there is one for each address family of the services, and both stay on one director.
           - A service names its router where several could carry it. Routers of different masters, each with a VIP, keep
             both directors busy.
+          - A router with C(hosts) runs on these and carries no service. The default routers stay beside such ones.
         type: list
         elements: dict
       ha_web_sync_groups:

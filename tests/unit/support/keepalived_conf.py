@@ -11,6 +11,8 @@ from typing import Any
 
 import yaml
 from ansible.plugins.filter.core import FilterModule
+from ansible.plugins.test.mathstuff import contains
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._keepalived.host import describe
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.model import Topology
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
@@ -32,6 +34,7 @@ def _environment() -> Environment:
     # As Ansible sets it; a name that is not known must not render as nothing.
     environment = Environment(loader=FileSystemLoader(ROLE / "templates"), trim_blocks=True, undefined=StrictUndefined)
     environment.filters.update(FilterModule().filters())
+    environment.tests["contains"] = contains
     return environment
 
 
@@ -47,6 +50,7 @@ def render(topology: Topology, director: str = "lvs1", **variables: Any) -> str:
         inventory_hostname=director,
         ha_web_topology=described,
         keepalived_interface="eth0",
+        __keepalived_self=describe(described, director, preempt=True),
         __keepalived_pages={"digests": {page.name: DIGEST for page in topology.pages}},
         **{"keepalived_preempt": True, "keepalived_preempt_delay": 5, **variables},
         **{name: value for name, value in _VARS.items() if "{{" not in str(value)},

@@ -276,6 +276,16 @@ EXAMPLES = {
         ha_web_track_files=[{"name": "drain", "file": "/run/keepalived-drain"}],
         ha_web_bfd=[{"name": "first", "neighbor": "192.0.2.21", "interval": 0.05, "multiplier": 3, "passive": True}],
     ),
+    "own_hosts": short(
+        ha_web_virtual_routers=[
+            {"name": "db", "hosts": ["web1", "lvs1"], "vips": ["192.0.2.110"], "track_scripts": ["synced"]},
+            {"name": "cache", "hosts": "web", "vips": ["192.0.2.111"]},
+            {"name": "queue", "hosts": "web", "vips": ["192.0.2.112"]},
+        ],
+        ha_web_sync_groups=[{"name": "both", "routers": ["cache", "queue"], "track_processes": ["cache"]}],
+        ha_web_scripts=[{"name": "synced", "script": f"{SCRIPT} -e /run/synced"}],
+        ha_web_track_processes=[{"name": "cache", "process": "memcached"}],
+    ),
     "outside_the_group_web": inventory(
         ha_web_vip=VIP,
         ha_web_virtual_services=[{"name": "mail", "ports": [25], "real_servers": ["mail1"], "check": {"type": "smtp"}}],

@@ -26,7 +26,10 @@ class Carriers:
         return self._families[self._declared.routers.index(router)]
 
     def router(self, service: DeclaredService) -> DeclaredRouter | None:
-        """The router a service names, or that lists its address, or that is the only one of its family."""
+        """The router a service names, or that lists its address, or that is the only one of its family.
+
+        Never one with hosts of its own.
+        """
         return self._of_service[service.item]
 
     def vips(self, router: DeclaredRouter) -> list[Vip]:
@@ -62,25 +65,27 @@ class Carriers:
                 return [self._by_name[name] for name in group.routers if name in self._by_name]
         return [router]
 
-    def sender(self, router: DeclaredRouter, director: str) -> str:
-        """The address a director's adverts come from, empty where it has none of the family."""
-        return router.addresses.get(director) or self._declared.address(director, self.family(router))
+    def sender(self, router: DeclaredRouter, host: str) -> str:
+        """The address a host's adverts come from, empty where it has none of the family."""
+        return router.addresses.get(host) or self._declared.address(host, self.family(router))
 
     def priorities(self, router: DeclaredRouter) -> dict[str, int]:
         if router.priorities:
             return router.priorities
-        directors = self._declared.directors
-        if router.master:
-            order = [router.master, *(name for name in directors if name != router.master)]
-            return {name: by_rank(order.index(name)) for name in directors}
+        if router.master or router.own_hosts:
+            order = sorted(router.hosts, key=lambda name: name != router.master)
+            return {name: by_rank(order.index(name)) for name in router.hosts}
         return dict(self._declared.priorities)
 
     def _find(self, service: DeclaredService) -> DeclaredRouter | None:
-        if service.router:
-            return self._by_name.get(service.router)
+        named = self._by_name.get(service.router)
+        if service.router and not (named and named.own_hosts):
+            return named
         addresses = service.addresses()
         same = []
         for router, listed, its_family in zip(self._declared.routers, self._listed, self._families):
+            if router.own_hosts:
+                continue
             if any(address in listed for address in addresses):
                 return router
             if its_family == service.family:

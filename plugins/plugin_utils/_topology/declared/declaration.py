@@ -46,9 +46,11 @@ class Declaration:
     services: list[DeclaredService] = field(default_factory=list)
     # By host, where its nginx speaks TLS.
     tls_ports: dict[str, set[int]] = field(default_factory=dict)
-    # Whether the user declares routers, or there is one for each address family.
+    # Whether the user declares the directors' routers, or there is one for each address family.
     routers_declared: bool = False
     routers: list[DeclaredRouter] = field(default_factory=list)
+    # The names of those whose hosts are wrong, which is reported.
+    unread_routers: list[str] = field(default_factory=list)
     sync_groups: list[DeclaredSyncGroup] = field(default_factory=list)
     nat_gateways: list[str] = field(default_factory=list)
     scripts: list[Script] = field(default_factory=list)
@@ -80,9 +82,15 @@ class Declaration:
     def web(self) -> list[str]:
         return self.groups["web"]
 
+    @property
+    def director_routers(self) -> list[DeclaredRouter]:
+        return [router for router in self.routers if not router.own_hosts]
+
     def tiers(self) -> dict[str, list[str]]:
         """The hosts of each tier."""
-        return {name: self.groups[name] if name in self.groups else self.other_servers() for name in TIERS}
+        routers = dict.fromkeys(host for router in self.routers for host in router.hosts if host not in self.directors)
+        hosts = {**self.groups, "servers": self.other_servers(), "routers": list(routers)}
+        return {name: hosts[name] for name in TIERS}
 
     def tiers_by_host(self) -> dict[str, list[str]]:
         found: dict[str, list[str]] = {}
@@ -120,5 +128,5 @@ class Declaration:
 
 
 def by_rank(place: int) -> int:
-    """The priority of the first, second, third director."""
+    """The priority of the first, second, third host of a virtual router."""
     return max(1, 200 - 10 * place)

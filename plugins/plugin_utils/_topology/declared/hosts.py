@@ -21,6 +21,9 @@ class Hosts:
         self._address = address
         self._at: dict[str, str] | None = None
 
+    def __contains__(self, name: str) -> bool:
+        return name in self._known
+
     def listed(self, value: Any) -> Any:
         """Return a list, with its hosts in place of a group; what is neither list nor string stays as it is."""
         if isinstance(value, str):

@@ -25,12 +25,15 @@ from .lvs_timeouts import read_lvs_timeouts
 from .mail import read_mail
 from .routers import (
     ROUTER_KEYS,
+    DeclaredRouter,
     advert_interval,
+    default_vrid,
     read_gateways,
+    read_hosts,
     read_router,
-    read_routers,
     read_sync_daemon,
     read_sync_groups,
+    router_entries,
 )
 from .services import DeclaredService, read_service
 from .tracking import read_bfd, read_fifo, read_files, read_processes, read_scripts
@@ -86,6 +89,7 @@ class Reader:
         self.found = Problems()
         self._unreadable: dict[tuple[str, str], list[str]] = {}
         self._nameless: list[str] = []
+        self._tier_routers: list[tuple[str, Entry]] = []
         self._known_address = replace(inventory, read=self._read).address
         self.hosts = Hosts(inventory.groups, self._known_address)
 
@@ -118,8 +122,8 @@ class Reader:
         declared.eaccelerator_port = found.integer(item, "", self.shared(item, declared.web), (0, PORTS[1]), 0)
         for read in tiers:
             read(self, declared)
-        self._addresses(declared, members)
         self._routers(declared, members, vrid, interval)
+        self._addresses(declared, members)
         self._watched(declared, members)
         self._of_roles(declared)
         return declared
@@ -186,6 +190,7 @@ class Reader:
         sorry = [service.sorry_server for service in declared.services if service.sorry_server]
         named += [server.name for server in sorry if not server.address]
         named += declared.clients
+        named += [host for router in declared.routers for host in router.hosts]
         for name in dict.fromkeys([*members, *named]):
             if name in known_hosts:
                 declared.addresses[name] = self._address(name)
@@ -320,12 +325,30 @@ class Reader:
             return None
         return str(alone) if self.found.literal("ha_web_vip", with_port(alone)[0]) else ""
 
+    def add_router(self, item: str, name: str, values: Mapping[str, Any]) -> None:
+        """For a tier's ``read``: add a virtual router, with ``hosts`` and other keys of ha_web_virtual_routers.
+
+        Errors name ``item``. What the router tracks, the tier adds to ``scripts`` and the like of the declaration.
+        """
+        self._tier_routers.append((name, Entry(self.found, item, dict(values), ROUTER_KEYS)))
+
     def _routers(self, declared: Declaration, members: Sequence[str], vrid: int, interval: float) -> None:
+        """Those of the directors come first."""
         value = self.shared("ha_web_virtual_routers", members)
-        declared.routers_declared = value is not None
-        if declared.routers_declared:
-            declared.routers = read_routers(self.found, value, declared.directors, vrid, interval)
-        else:
+        written = router_entries(self.found, value)
+        routers: list[DeclaredRouter] = []
+        own: list[DeclaredRouter] = []
+        for name, entry in [*self._tier_routers, *written]:
+            hosts = read_hosts(entry, self.hosts) if "hosts" in entry else declared.directors
+            own_hosts = "hosts" in entry and not (set(hosts) == set(declared.directors) and _balances(declared, entry))
+            kind = own if own_hosts else routers
+            if hosts or not own_hosts:
+                number = default_vrid(vrid, len(kind), own_hosts=own_hosts)
+                kind.append(read_router(entry, name, hosts, number, interval, own_hosts=own_hosts))
+            else:
+                declared.unread_routers.append(name)
+        declared.routers_declared = bool(routers) or (value is not None and not written)
+        if not declared.routers_declared:
             # Packets with a mark come for the VIP, which no service has as its address then.
             marked = [declared.vip] if declared.vip and any(one.marked() for one in declared.services) else []
             spoken_to = [service.addresses()[0] for service in declared.services if service.addresses()]
@@ -333,15 +356,16 @@ class Reader:
             for name in dict.fromkeys(map(family, [*spoken_to, *marked])):
                 values = {"family": name, "vips": [one for one in listed if family(one) == name]}
                 entry = Entry(self.found, "ha_web_vip", values, ROUTER_KEYS)
-                declared.routers.append(read_router(entry, f"ha_web_{name}", declared.directors, vrid, interval))
+                routers.append(read_router(entry, f"ha_web_{name}", declared.directors, vrid, interval))
+        declared.routers = routers + own
         declared.sync_groups = read_sync_groups(self.found, self.shared("ha_web_sync_groups", members))
         declared.sync_daemon = read_sync_daemon(self.found, self.shared("ha_web_sync_daemon", members))
 
     def _watched(self, declared: Declaration, members: Sequence[str]) -> None:
         found = self.found
-        declared.scripts = read_scripts(found, self.shared("ha_web_scripts", members))
-        declared.processes = read_processes(found, self.shared("ha_web_track_processes", members))
-        declared.files = read_files(found, self.shared("ha_web_track_files", members))
+        declared.scripts += read_scripts(found, self.shared("ha_web_scripts", members))
+        declared.processes += read_processes(found, self.shared("ha_web_track_processes", members))
+        declared.files += read_files(found, self.shared("ha_web_track_files", members))
         hosts = {name: declared.addresses_of(name) for name in declared.hosts}
         declared.bfd = read_bfd(found, self.shared("ha_web_bfd", members), declared.directors, hosts)
         declared.fifo = read_fifo(found, self.shared("ha_web_notify_fifo", members))
@@ -352,3 +376,15 @@ class Reader:
         declared.raw = raw_lines(found, item, self.shared(item, members))
         item = "ha_web_keepalived_blocks"
         declared.blocks = raw_lines(found, item, self.shared(item, members))
+
+
+def _balances(declared: Declaration, router: Entry) -> bool:
+    """Whether a router is meant for virtual services: one names it or has an address of it, or it lists none."""
+    vips = router.values.get("vips") or []
+    listed = {
+        ip(one.get("address") if isinstance(one, dict) else one) for one in (vips if isinstance(vips, list) else [vips])
+    }
+    return not listed or any(
+        service.router == router.values.get("name") or listed.intersection(service.addresses())
+        for service in declared.services
+    )

@@ -14,10 +14,13 @@ from typing import Any
 from ....module_utils._ipvs.model import FWMARKS
 from ..._fields import CORRECT, INTERFACE, Entry, Problems, entries, quote
 from ..model import FAMILIES, Notify, Route, RouterSettings, RoutingRule, Vip
-from .fields import ADVERT_INTERVALS, PRIORITIES, VRIDS, read_raw, read_settings, setting_keys
-from .tracking import TRACK_KEYS, DeclaredTracking, known_directors, read_notify, read_tracking
+from .fields import ADVERT_INTERVALS, PRIORITIES, VRIDS, names, read_raw, read_settings, setting_keys
+from .hosts import Hosts
+from .tracking import TRACK_KEYS, DeclaredTracking, check_members, read_notify, read_tracking
 
 VERSIONS = (2, 3)
+# Above ha_web_vrid, where routers with hosts of their own begin.
+_OWN_VRIDS = 100
 SCOPES = ("global", "link", "site", "host")
 GARP_KEYS = {
     "master_delay": (0, 3600),
@@ -30,9 +33,9 @@ GARP_KEYS = {
 PREEMPT_DELAYS = (0.0, 1000.0)
 
 ROUTER_KEYS = (
-    *("name", "vrid", "family", "interface", "addresses", "peers", "master", "priorities", "advert_interval"),
-    *("version", *setting_keys(RouterSettings), "authentication", "preempt", "preempt_delay", "garp", "vips"),
-    *("routes", "rules", *TRACK_KEYS, "notify", "raw"),
+    *("name", "hosts", "vrid", "family", "interface", "addresses", "peers", "master", "priorities"),
+    *("advert_interval", "version", *setting_keys(RouterSettings), "authentication", "preempt", "preempt_delay"),
+    *("garp", "vips", "routes", "rules", *TRACK_KEYS, "notify", "raw"),
 )
 _MISPLACED = {
     **dict.fromkeys(("state", "priority"), "One entry is for all directors. Name the first: master: lvs1."),
@@ -58,13 +61,14 @@ PASSWORD = re.compile(r"[A-Za-z0-9_.,:=@%+/*~^-]+")
 
 @dataclass(frozen=True)
 class DeclaredRouter(RouterSettings):
-    """Without priorities they come from the master, or from the group's order. family is empty where not stated."""
+    """Without priorities they come from the master, or from the hosts' order. family is empty where not stated."""
 
     item: str
+    hosts: list[str]
     family: str
     interfaces: dict[str, str]
     addresses: dict[str, str]
-    # Those that speak the same VRRP, and are no directors of this inventory.
+    # Those that speak the same VRRP, and are no hosts of this inventory.
     peers: list[str]
     master: str
     priorities: dict[str, int]
@@ -91,25 +95,36 @@ class DeclaredSyncDaemon:
     interface: str = ""
 
 
-def read_routers(
-    problems: Problems,
-    value: Any,
-    directors: Sequence[str],
-    base_vrid: int,
-    base_interval: float,
-) -> list[DeclaredRouter]:
-    found: list[DeclaredRouter] = []
-    if value == []:
-        problems.add("ha_web_virtual_routers", "no routers.", "Write at least one, or remove it for the default.")
+def router_entries(problems: Problems, value: Any) -> list[tuple[str, Entry]]:
     variable = "ha_web_virtual_routers"
-    for name, entry in entries(problems, variable, value, ROUTER_KEYS, "{name: ..., master: ...}", remedies=_MISPLACED):
-        # Each its own, so that two routers need nothing more than a name.
-        vrid = min(base_vrid + len(found), VRIDS[1])
-        found.append(read_router(entry, name, directors, vrid, base_interval))
-    return found
+    if value == []:
+        problems.add(variable, "no routers.", "Write at least one, or remove it for the default.")
+    return list(entries(problems, variable, value, ROUTER_KEYS, "{name: ..., master: ...}", remedies=_MISPLACED))
 
 
-def read_router(entry: Entry, name: str, directors: Sequence[str], vrid: int, interval: float) -> DeclaredRouter:
+def read_hosts(entry: Entry, hosts: Hosts) -> list[str]:
+    """Return the hosts of the key ``hosts`` in their order, or none if anything is wrong with them."""
+    listed = hosts.listed(entry.values["hosts"])
+    if not isinstance(listed, list) or not listed:
+        entry.problem("hosts names no host.", "Write hosts or a group that has some, or remove it for the directors.")
+        return []
+    if unknown := [quote(one) for one in listed if not isinstance(one, str) or one not in hosts]:
+        entry.problem(
+            f"hosts names {names(unknown)}, and the cluster's inventory has no such host or group.",
+            "Write names of the inventory. Routers that others manage belong in peers.",
+        )
+        return []
+    return list(dict.fromkeys(listed))
+
+
+def default_vrid(base: int, place: int, *, own_hosts: bool) -> int:
+    """Routers with hosts of their own count apart, so that adding one changes no VRID of the directors."""
+    return (base + _OWN_VRIDS + place - 1) % VRIDS[1] + 1 if own_hosts else min(base + place, VRIDS[1])
+
+
+def read_router(
+    entry: Entry, name: str, members: Sequence[str], vrid: int, interval: float, *, own_hosts: bool = False
+) -> DeclaredRouter:
     version = entry.integer("version", VERSIONS, 3)
     if version == 2 and "advert_interval" not in entry:
         # Hundredths came with version 3.
@@ -118,13 +133,15 @@ def read_router(entry: Entry, name: str, directors: Sequence[str], vrid: int, in
     return DeclaredRouter(
         item=entry.item,
         name=name,
+        own_hosts=own_hosts,
+        hosts=list(members),
         vrid=entry.integer("vrid", VRIDS, vrid),
         family=entry.choice("family", FAMILIES, "ipv4") if "family" in entry else "",
-        interfaces=_interfaces(entry, directors),
-        addresses=_addresses(entry, directors),
+        interfaces=_interfaces(entry, members),
+        addresses=_addresses(entry, members),
         peers=[found for one in entry.items("peers") if (found := entry.problems.literal(f"{entry.item}, peers", one))],
-        master=_master(entry, directors),
-        priorities=_priorities(entry, directors),
+        master=_master(entry, members),
+        priorities=_priorities(entry, members),
         advert_int_s=advert_interval(entry.problems, entry.item, entry.values, interval, version),
         **read_settings(entry, RouterSettings),
         version=version,
@@ -165,52 +182,55 @@ def advert_interval(
     return interval
 
 
-def _interfaces(entry: Entry, directors: Sequence[str]) -> dict[str, str]:
+def _interfaces(entry: Entry, members: Sequence[str]) -> dict[str, str]:
     value = entry.values.get("interface")
     if not isinstance(value, dict):
         interface = entry.interface()
-        return dict.fromkeys(directors, interface)
-    known_directors(entry, "interface", value, directors)
+        return dict.fromkeys(members, interface)
+    check_members(entry, "interface", value, members)
     for interface in value.values():
         if not isinstance(interface, str) or not INTERFACE.fullmatch(interface):
             entry.problem(
                 f"interface {quote(interface)} is not the name of an interface.", "Write its name as the kernel does."
             )
-    return {name: str(value.get(name, "")) for name in directors}
+    return {name: str(value.get(name, "")) for name in members}
 
 
-def _addresses(entry: Entry, directors: Sequence[str]) -> dict[str, str]:
+def _addresses(entry: Entry, members: Sequence[str]) -> dict[str, str]:
     value = entry.mapping("addresses")
     if not value:
         return {}
-    known_directors(entry, "addresses", value, directors)
+    check_members(entry, "addresses", value, members)
     return {
         name: address
-        for name in directors
+        for name in members
         if name in value and (address := entry.problems.literal(f"{entry.item}, addresses", value[name]))
     }
 
 
-def _master(entry: Entry, directors: Sequence[str]) -> str:
+def _master(entry: Entry, members: Sequence[str]) -> str:
     value = entry.values.get("master")
     if value is None:
         return ""
     if "priorities" in entry:
         entry.problem("both master and priorities.", "Remove priorities: master and the group's order give them.")
-    if value not in directors:
-        entry.problem(f"master {quote(value)} is no director.", "Name a host of the group directors.")
+    if value not in members:
+        if "hosts" in entry:
+            entry.problem(f"master {quote(value)} is not in hosts.", f"Name one of {', '.join(members)}.")
+        else:
+            entry.problem(f"master {quote(value)} is no director.", "Name a host of the group directors.")
         return ""
     return str(value)
 
 
-def _priorities(entry: Entry, directors: Sequence[str]) -> dict[str, int]:
+def _priorities(entry: Entry, members: Sequence[str]) -> dict[str, int]:
     value = entry.mapping("priorities")
     if not value:
         return {}
-    known_directors(entry, "priorities", value, directors)
+    check_members(entry, "priorities", value, members)
     return {
         name: entry.problems.integer(entry.item, f"priority of {name}", value[name], PRIORITIES, 100)
-        for name in directors
+        for name in members
         if name in value
     }
 

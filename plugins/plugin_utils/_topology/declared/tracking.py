@@ -171,18 +171,22 @@ def _by_director(
     if not isinstance(value, dict):
         address = resolve(value)
         return {name: address for name in directors if address}
-    known_directors(entry, key, value, directors)
+    check_members(entry, key, value, directors)
     return {name: address for name in directors if name in value and (address := resolve(value[name]))}
 
 
-def known_directors(entry: Entry, key: str, value: dict[str, Any], directors: Sequence[str]) -> None:
-    """A mapping by director names all of them and no others."""
+def check_members(entry: Entry, key: str, value: dict[str, Any], members: Sequence[str]) -> None:
+    """A mapping by host names all of the entry's hosts, which by default are the directors, and no others."""
+    own = "hosts" in entry
     for name in value:
-        if name not in directors:
+        if name not in members and own:
+            entry.problem(f"{key} names {name}, which is not in hosts.", "Remove it, or add it to hosts.")
+        elif name not in members:
             entry.problem(f"{key} names {name}, which is no director.", "Use names of the group directors.")
-    missing = [name for name in directors if name not in value]
-    if missing:
-        entry.problem(f"{key} does not name {', '.join(missing)}.", "Write it for all directors.")
+    if missing := [name for name in members if name not in value]:
+        entry.problem(
+            f"{key} does not name {', '.join(missing)}.", f"Write it for all {'hosts' if own else 'directors'}."
+        )
 
 
 def read_fifo(problems: Problems, value: Any) -> NotifyFifo | None:

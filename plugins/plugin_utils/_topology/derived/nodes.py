@@ -38,7 +38,7 @@ def all_nodes(
             roles=roles(tiers[name], monitored=declared.monitored, applications=declared.applications_declared),
             address=address,
             management_address=declared.management_address(name),
-            addresses=senders.get(name) or declared.addresses_of(name),
+            addresses=senders[name],
             local_vips=[],
             listeners=[],
             nat_replies=[],

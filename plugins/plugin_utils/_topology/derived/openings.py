@@ -188,7 +188,7 @@ def _watching_from(declared: Declaration, version: str) -> Iterator[str]:
 
 def _page(found: dict[str, Openings], declared: Declaration, routers: Sequence[VirtualRouter]) -> None:
     """The monitor's page is for everyone, and on directors also at the VIPs."""
-    vips = [bare(vip) for router in routers for vip in router.addresses]
+    vips = [bare(vip) for router in routers if not router.own_hosts for vip in router.addresses]
     for name in declared.monitors:
         addresses = [declared.management_address(name), *(vips if name in declared.directors else [])]
         for version in dict.fromkeys(map(family, addresses)):

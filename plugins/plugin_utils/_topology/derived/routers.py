@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Virtual routers as each director runs them, with their groups and what they watch."""
+"""Virtual routers as each of their hosts runs them, with their groups and what they watch."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ DEFAULT_SYNC_GROUP = "ha_web"
 def virtual_router(declared: Declaration, carriers: Carriers, router: DeclaredRouter) -> VirtualRouter:
     ranks = carriers.priorities(router)
     vips = carriers.vips(router)
-    senders = {name: carriers.sender(router, name) for name in declared.directors}
+    senders = {name: carriers.sender(router, name) for name in router.hosts}
     return VirtualRouter(
         **settings_of(router, RouterSettings),
         vips=[vip.address for vip in vips],
@@ -45,11 +45,11 @@ def virtual_router(declared: Declaration, carriers: Carriers, router: DeclaredRo
                 interface=router.interfaces.get(name, ""),
                 priority=ranks[name],
                 peers=[
-                    *(Peer(peer, senders[peer]) for peer in declared.directors if peer != name),
+                    *(Peer(peer, senders[peer]) for peer in router.hosts if peer != name),
                     *(Peer("not of this inventory", address) for address in router.peers),
                 ],
             )
-            for name in declared.directors
+            for name in router.hosts
         },
         addresses=vips,
         track=_tracking(declared, router.track),
@@ -90,15 +90,15 @@ def sync_groups(declared: Declaration) -> list[SyncGroup]:
         SyncGroup(group.name, group.routers, _tracking(declared, group.track), group.notify, group.raw)
         for group in declared.sync_groups
     ]
-    if not groups and not declared.routers_declared and len(declared.routers) > 1:
-        names = [router.name for router in declared.routers]
+    names = [router.name for router in declared.director_routers]
+    if len(names) > 1 and not declared.routers_declared and not any(set(names) & set(one.routers) for one in groups):
         groups.append(SyncGroup(DEFAULT_SYNC_GROUP, names, Tracking(), Notify(), []))
     return groups
 
 
 def sync_daemon(declared: Declaration, routers: list[VirtualRouter], groups: list[SyncGroup]) -> SyncDaemon:
     """It follows the router all others stay with; where they part, every director both sends and receives."""
-    together = len(routers) == 1 or any(len(group.routers) == len(routers) for group in groups)
+    together = len(routers) == 1 or any(set(group.routers) == {one.name for one in routers} for group in groups)
     wanted = declared.sync_daemon
     return SyncDaemon(
         enabled=wanted.enabled,
@@ -116,11 +116,11 @@ def bfd_session(declared: Declaration, session: DeclaredBfd) -> Bfd:
     return replace(Bfd(**settings_of(session, Bfd)), sources=sources)
 
 
-def sending_addresses(declared: Declaration, director: str, routers: list[VirtualRouter], bfd: list[Bfd]) -> list[str]:
-    """All that a director is declared to send from."""
+def sending_addresses(declared: Declaration, host: str, routers: list[VirtualRouter], bfd: list[Bfd]) -> list[str]:
+    """All that a host is declared to send from."""
     known = [
-        *declared.addresses_of(director),
-        *(router.members[director].address for router in routers),
-        *(session.sources.get(director, "") for session in bfd),
+        *declared.addresses_of(host),
+        *(router.members[host].address for router in routers if host in router.members),
+        *(session.sources.get(host, "") for session in bfd),
     ]
     return list(dict.fromkeys(filter(None, known)))

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""The table that a run prints: a line for each virtual service."""
+"""The table that a run prints: a line for each virtual service, and each virtual router with hosts of its own."""
 
 from __future__ import annotations
 
-from ..model import Bounds, VirtualService, endpoint
+from ..model import Bounds, VirtualRouter, VirtualService, endpoint
 
 
 def summary(services: list[VirtualService], bounds: Bounds) -> list[str]:
@@ -23,6 +23,15 @@ def summary(services: list[VirtualService], bounds: Bounds) -> list[str]:
     ]
     widths = [max(map(len, column)) for column in zip(*rows)]
     return ["   ".join(cell.ljust(width) for cell, width in zip(row, widths)).rstrip() for row in rows]
+
+
+def router_summary(routers: list[VirtualRouter]) -> list[str]:
+    return [
+        f"{one.name}   {' '.join(one.vips)}   VRID {one.vrid}   {' '.join(one.members)}   "
+        f"failover bound {one.failover_s:.2f} s"
+        for one in routers
+        if one.own_hosts
+    ]
 
 
 def _ejection(service: VirtualService) -> str:

@@ -18,14 +18,15 @@ from .pages import name_pages, pages
 from .remarks import notes, warnings
 from .routers import bfd_session, sending_addresses, sync_daemon, sync_groups, virtual_router
 from .services import virtual_service
-from .summary import summary
+from .summary import router_summary, summary
 
 
 def derive(declared: Declaration, carriers: Carriers, tiers: Sequence[OpenPorts]) -> Topology:
     routers = [virtual_router(declared, carriers, router) for router in declared.routers]
+    balancing = [router for router in routers if not router.own_hosts]
     groups = sync_groups(declared)
     offers = [(service, port) for service in declared.services for port in service.ports]
-    services = [name_pages(virtual_service(declared, carriers, service, port, routers)) for service, port in offers]
+    services = [name_pages(virtual_service(declared, carriers, service, port, balancing)) for service, port in offers]
     vips = {
         router.name: [address for vip in router.addresses if (address := bare(vip)) not in declared.nat_gateways]
         for router in routers
@@ -36,13 +37,14 @@ def derive(declared: Declaration, carriers: Carriers, tiers: Sequence[OpenPorts]
     ]
     offered = list(zip(services, spoken_to))
     bfd = [bfd_session(declared, session) for session in declared.bfd]
-    daemon = sync_daemon(declared, routers, groups)
-    senders = {name: sending_addresses(declared, name, routers, bfd) for name in declared.directors}
-    opened = openings(declared, senders, routers=routers, services=offered, bfd=bfd, daemon=daemon, tiers=tiers)
+    daemon = sync_daemon(declared, balancing, groups)
+    senders = {name: sending_addresses(declared, name, routers, bfd) for name in declared.addresses}
+    directors = {name: sending_addresses(declared, name, balancing, bfd) for name in declared.directors}
+    opened = openings(declared, directors, routers=routers, services=offered, bfd=bfd, daemon=daemon, tiers=tiers)
     cache_port = declared.eaccelerator_port
     watching = [declared.management_address(name) for name in declared.watchers()]
     bounds = Bounds(
-        failover_s=max(router.failover_s for router in routers),
+        failover_s=max(router.failover_s for router in balancing),
         ejection_s=max(service.ejection_s for service in services),
         ejection_refused_s=max(service.ejection_refused_s for service in services),
     )
@@ -71,7 +73,11 @@ def derive(declared: Declaration, carriers: Carriers, tiers: Sequence[OpenPorts]
         raw=declared.raw,
         blocks=declared.blocks,
         bounds=bounds,
-        summary=[*summary(services, bounds), *(f"note: {words}" for words in notes(declared))],
+        summary=[
+            *summary(services, bounds),
+            *router_summary(routers),
+            *(f"note: {words}" for words in notes(declared)),
+        ],
         warnings=list(warnings(declared)),
         tiers=list(TIERS.values()),
         groups=_groups(declared),

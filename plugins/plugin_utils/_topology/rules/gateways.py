@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ....module_utils._problems import Problem
-from ..declared.carriers import Carriers
+from ..declared.carriers import Carriers, bare
 from ..declared.declaration import Declaration
 from ..declared.fields import names
 from ..model import endpoint, family
@@ -31,6 +31,12 @@ def gateways_are_carried(declared: Declaration, carriers: Carriers) -> Iterator[
                 ITEM,
                 f"{gateway}, and no {spoken_family(gateway)} service has forwarding: nat.",
                 "Write forwarding: nat in a service, or remove it: only NAT's answers go through a director.",
+            )
+        elif own := [one.item for one in declared.routers if one.own_hosts and gateway in map(bare, one.vips)]:
+            yield Problem(
+                ITEM,
+                f"{gateway} is a VIP of {own[0]}, which has hosts of its own.",
+                "Remove it from that router's vips: NAT's answers must go through a director.",
             )
         elif carriers.carrier(gateway) is None:
             yield Problem(

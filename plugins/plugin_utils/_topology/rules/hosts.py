@@ -65,6 +65,7 @@ def retired_hosts_take_no_part(declared: Declaration, carriers: Carriers) -> Ite
     for name in declared.retired:
         groups = [group for group, hosts in (("directors", declared.directors), ("web", declared.web)) if name in hosts]
         services = [one.name for one in declared.services if name in one.hosts()]
+        routers = [one.name for one in declared.routers if name in one.hosts]
         if groups:
             yield Problem(
                 name,
@@ -76,6 +77,12 @@ def retired_hosts_take_no_part(declared: Declaration, carriers: Carriers) -> Ite
                 name,
                 f"is in the group retired, and still serves {', '.join(services)}.",
                 "Remove it from retired, or from the services.",
+            )
+        elif routers:
+            yield Problem(
+                name,
+                f"is in the group retired, and still a host of the virtual router {names(routers)}.",
+                "Remove it from retired, or from the router's hosts.",
             )
 
 

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import product
 
 from ....module_utils._problems import Problem
 from ..declared.carriers import Carriers, bare
@@ -18,9 +19,9 @@ from .findings import give_address, shared_values, spoken, spoken_family
 
 def priorities_differ(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
     """The group's order gives them, unless a router has its own; those are reported where they stand."""
-    by_order = [router for router in declared.routers if not router.priorities and not router.master]
+    by_order = [router for router in declared.director_routers if not router.priorities and not router.master]
     vips = ", ".join(bare(vip) for router in by_order for vip in carriers.vips(router))
-    if by_order or not declared.routers:
+    if by_order or not declared.director_routers:
         for priority, found in shared_values(declared.priorities.items()):
             yield Problem(
                 "directors",
@@ -30,7 +31,9 @@ def priorities_differ(declared: Declaration, carriers: Carriers) -> Iterator[Pro
     for router in declared.routers:
         for priority, found in shared_values(router.priorities.items()):
             yield Problem(
-                router.item, f"{names(found)} have the same priority {priority}.", "Give each director its own."
+                router.item,
+                f"{names(found)} have the same priority {priority}.",
+                f"Give each {_member(router)} its own.",
             )
 
 
@@ -40,14 +43,18 @@ def router_names_differ(declared: Declaration, carriers: Carriers) -> Iterator[P
 
 
 def services_have_a_router(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
-    known = [router.name for router in declared.routers]
-    if not known and not declared.routers_declared and any(service.marked() for service in declared.services):
+    known = [*(router.name for router in declared.routers), *declared.unread_routers]
+    if (
+        not declared.director_routers
+        and not declared.routers_declared
+        and any(service.marked() for service in declared.services)
+    ):
         yield Problem(
             "ha_web_virtual_services",
             "firewall marks alone, and no address that clients could use.",
             "Set ha_web_vip, or list the addresses as vips of a router in ha_web_virtual_routers.",
         )
-    if not known:
+    if not declared.director_routers:
         return
     for service in declared.services:
         if service.router and service.router not in known:
@@ -57,7 +64,7 @@ def services_have_a_router(declared: Declaration, carriers: Carriers) -> Iterato
                 "Declare it in ha_web_virtual_routers, or correct its name.",
             )
         elif (service.addresses() or service.marked()) and carriers.router(service) is None:
-            same = [router.name for router in declared.routers if carriers.family(router) == service.family]
+            same = [router.name for router in declared.director_routers if carriers.family(router) == service.family]
             short = service.item == "ha_web_vip"
             remedy = "List it in the vips of one." if short else "Name one with router: ..."
             reason = f"{names(same)} could carry it" if same else f"no router is {spoken(service.family)}"
@@ -68,6 +75,34 @@ def services_have_a_router(declared: Declaration, carriers: Carriers) -> Iterato
             )
 
 
+def own_hosts_balance_nothing(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+    """IPVS and BFD sessions are the directors'."""
+    for router in declared.routers:
+        if not router.own_hosts:
+            continue
+        vips = set(map(bare, router.vips))
+        services = [one for one in declared.services if one.router == router.name or vips & set(one.addresses())]
+        for service in services:
+            yield Problem(
+                service.item,
+                f"is on the virtual router {router.name}, whose hosts are {names(router.hosts)}, not the directors.",
+                "Only directors balance. Give the service another address and router, or remove the router's hosts.",
+            )
+        if not vips and not services:
+            yield Problem(router.item, "has hosts of its own, and no address.", "Give it vips: [...].")
+        for one in (router, *(group for group in declared.sync_groups if router.name in group.routers)):
+            if one.track.named("bfd"):
+                yield Problem(
+                    one.item,
+                    f"track_bfd, and {router.name} has hosts of its own.",
+                    "Only directors have BFD sessions. Track a script, a process or a file.",
+                )
+
+
+def _member(router: DeclaredRouter) -> str:
+    return "host" if router.own_hosts else "director"
+
+
 def routers_carry_addresses(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
     """A service without an address or a router has its own error, and may be meant for the empty one."""
     all_carried = declared.services and all(
@@ -75,7 +110,7 @@ def routers_carry_addresses(declared: Declaration, carriers: Carriers) -> Iterat
     )
     for router in declared.routers:
         vips = carriers.vips(router)
-        if not vips and router.item != "ha_web_vip" and all_carried:
+        if not vips and router.item != "ha_web_vip" and all_carried and not router.own_hosts:
             yield Problem(
                 router.item, "carries no address.", "Name it in a service (router: ...), or give it vips: [...]."
             )
@@ -90,7 +125,15 @@ def routers_carry_addresses(declared: Declaration, carriers: Carriers) -> Iterat
 
 
 def addresses_have_one_router(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
-    carried = ((router.item, bare(vip)) for router in declared.routers for vip in carriers.vips(router))
+    # A service's address on a router with hosts of its own has its own error.
+    balanced = {address for service in declared.services for address in service.addresses()}
+    balanced.update(declared.nat_gateways)
+    carried = (
+        (router.item, bare(vip))
+        for router in declared.routers
+        for vip in carriers.vips(router)
+        if not (router.own_hosts and bare(vip) in balanced)
+    )
     for address, items in shared_values(carried):
         yield Problem(
             names(items), f"carry {address} together.", "Name one router in all services of an address, and in vips."
@@ -101,7 +144,10 @@ def vrids_are_unique(declared: Declaration, carriers: Carriers) -> Iterator[Prob
     """On one interface, within a family. Interfaces that are not named are the same one."""
     for place, router in enumerate(declared.routers):
         for other in declared.routers[place + 1 :]:
-            shared = [name for name in declared.directors if router.interfaces.get(name) == other.interfaces.get(name)]
+            both = [name for name in router.hosts if name in other.hosts]
+            # Routers on different hosts may share a network as well.
+            pairs = zip(both, both) if both else product(router.hosts, other.hosts)
+            shared = any(router.interfaces.get(ours) == other.interfaces.get(theirs) for ours, theirs in pairs)
             if router.vrid == other.vrid and shared and carriers.family(router) == carriers.family(other):
                 yield Problem(
                     f"{router.item} and {other.item}",
@@ -141,11 +187,11 @@ def senders_fit_the_router(declared: Declaration, carriers: Carriers) -> Iterato
             )
         if any(carriers.router(service) is router for service in declared.services):
             continue
-        for name in declared.directors:
+        for name in router.hosts:
             if name in declared.addresses and not carriers.sender(router, name):
                 yield Problem(
                     router.item,
-                    f"is {spoken(wanted)}, director {name} ({declared.addresses[name]}) is not.",
+                    f"is {spoken(wanted)}, {_member(router)} {name} ({declared.addresses[name]}) is not.",
                     f"{give_address(name, wanted)}, or the router addresses.",
                 )
 
@@ -157,7 +203,7 @@ def sync_groups_fit(declared: Declaration, carriers: Carriers) -> Iterator[Probl
     for group in declared.sync_groups:
         distinct = list(dict.fromkeys(group.routers))
         for name in distinct:
-            if name not in by_name:
+            if name not in by_name and name not in declared.unread_routers:
                 yield Problem(group.item, f"router {name} is not declared.", "Name routers of ha_web_virtual_routers.")
         if len(distinct) < 2:
             yield Problem(
@@ -170,6 +216,13 @@ def sync_groups_fit(declared: Declaration, carriers: Carriers) -> Iterator[Probl
 
 
 def _members_agree(group: DeclaredSyncGroup, members: list[DeclaredRouter], carriers: Carriers) -> Iterator[Problem]:
+    if len({(router.own_hosts, frozenset(router.hosts)) for router in members}) > 1:
+        yield Problem(
+            group.item,
+            "its routers have different hosts.",
+            "Give all of them the same hosts, or none the key hosts, or take them apart.",
+        )
+        return
     orders = {
         tuple(sorted(ranks, key=lambda name: -ranks[name]))
         for ranks in (carriers.priorities(router) for router in members)

@@ -6,58 +6,12 @@ from __future__ import annotations
 
 from base64 import b64encode
 
-import pytest
-from ansible_collections.lvs.ha_web.plugins.filter import exporter, keepalived, monitor
+from ansible_collections.lvs.ha_web.plugins.filter import exporter, monitor
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from unit.support.certificates import KEY_TEXT, certificate
-from unit.support.topology_inventories import VIP, short
+from unit.support.topology_inventories import short
 
 SHORT = build(short(ha_web_vrid=51)).as_dict()
-
-
-@pytest.mark.parametrize(("host", "preempt", "own"), [("lvs1", True, [VIP]), ("lvs1", False, []), ("lvs2", True, [])])
-def test_vips_that_a_director_takes_back(host, preempt, own):
-    found = keepalived.director(SHORT, host, preempt)
-    assert (found["own_vips"], found["preempts"], found["vips"]) == (own, preempt, [VIP])
-
-
-def test_where_it_speaks_and_who_follows():
-    assert keepalived.vrrp_places(SHORT, "lvs1", "eth0") == {"interfaces": ["eth0"], "ids": ["eth0 51"]}
-    assert keepalived.successors(SHORT, ["lvs2", "lvs1"]) == [{"director": "lvs1", "vips": [VIP]}]
-
-
-@pytest.mark.parametrize(("interface", "held"), [("eth0", [VIP]), ("lo", [])])
-def test_a_vip_on_the_loopback_is_not_held(interface, held):
-    assert keepalived.vips_held(f"2: eth0 inet 192.0.2.10/24\n1: {interface}    inet {VIP}/32 scope", SHORT) == held
-
-
-@pytest.mark.parametrize(
-    ("other", "ready"),
-    [
-        ({"rc": 0, "stdout_lines": ["-t a", "-t b"]}, ["lvs2"]),
-        ({"rc": 0, "stdout_lines": ["-t b"]}, []),
-        ({"rc": 0, "stdout_lines": ["standby", "-t a"]}, []),
-        ({"rc": 3, "stdout_lines": []}, []),
-        ({"unreachable": True}, []),
-    ],
-)
-def test_who_could_take_the_vips(other, ready):
-    looks = [{"item": "lvs1", "rc": 0, "stdout_lines": ["standby", "-t a"]}, {"item": "lvs2", **other}]
-    assert keepalived.readiness(looks, "lvs1", ["lvs2"]) == {"runs": True, "served": ["-t a"], "ready": ready}
-
-
-@pytest.mark.parametrize(
-    ("source", "vrid", "taken"), [("192.0.2.77", 51, True), ("192.0.2.77", 52, False), ("192.0.2.12", 51, False)]
-)
-def test_a_stranger_with_our_vrid(source, vrid, taken):
-    heard = [{"skipped": True}, {"speakers": [{"family": "ipv4", "vrid": vrid, "source": source, "addresses": ["a"]}]}]
-    assert (f"by {source}, which is none of our" in keepalived.vrid_errors(heard, SHORT, "lvs1")) is taken
-
-
-def test_hosts_by_address_and_by_host_name():
-    hosts = {"a": {"ansible_host": "192.0.2.1"}, "b": {"ha_web_address": "192.0.2.2"}, "192.0.2.3": {}}
-    leaving = [{"destinations": [{"address": "192.0.2.2"}, {"address": "192.0.2.3"}]}]
-    assert keepalived.hosts_of(leaving, hosts, {"web": ["a", "192.0.2.3"], "retired": ["b"]}) == ["192.0.2.3", "b"]
 
 
 def test_parameters_by_interface_and_family():

@@ -11,22 +11,26 @@ from __future__ import annotations
 
 import os
 import re
+import subprocess
 from pathlib import Path
 
 import pytest
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.model import SCHEDULERS
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.declared.checks import CHECK_TYPES
-from unit.support.keepalived_conf import render
+from unit.support.keepalived_conf import ROLE, render
 from unit.support.keepalived_examples import EXAMPLES
 from unit.support.topology_inventories import long, service, short
 
 FILES = Path(__file__).resolve().parents[3] / "integration/keepalived"
+# By file, its example and its host.
+HOSTS = {name: (name, "lvs1") for name in EXAMPLES} | {"own_hosts_without_ipvs": ("own_hosts", "web1")}
 
 
-@pytest.mark.parametrize("name", EXAMPLES)
+@pytest.mark.parametrize("name", HOSTS)
 def test_example(name: str) -> None:
-    rendered = render(build(EXAMPLES[name]))
+    example, host = HOSTS[name]
+    rendered = render(build(EXAMPLES[example]), host)
     file = FILES / f"{name}.conf"
     if "HA_WEB_WRITE_EXAMPLES" in os.environ:
         file.parent.mkdir(exist_ok=True)
@@ -35,7 +39,7 @@ def test_example(name: str) -> None:
 
 
 def test_no_file_without_an_example() -> None:
-    assert {file.stem for file in FILES.glob("*.conf")} == EXAMPLES.keys()
+    assert {file.stem for file in FILES.glob("*.conf")} == HOSTS.keys()
 
 
 @pytest.mark.parametrize("name", EXAMPLES)
@@ -47,6 +51,22 @@ def test_lines_are_indented_by_their_braces(name: str) -> None:
         assert not line or re.match(" *", line)[0] == "    " * depth, line  # type: ignore[index]
         depth += bare.endswith("{")
     assert depth == 0
+
+
+def test_routers_of_other_hosts_leave_a_directors_file_alone() -> None:
+    assert render(build(EXAMPLES["own_hosts"]), "lvs2") == render(build(short()), "lvs2")
+
+
+def test_a_host_that_is_no_director_has_no_ipvs() -> None:
+    assert not re.search("lvs_|virtual_server|checker|fifo|standby", render(build(EXAMPLES["own_hosts"]), "web1"))
+
+
+def test_directors_agree_only_on_their_own_routers() -> None:
+    def settings(name: str) -> str:
+        command = ["awk", "-f", str(ROLE / "files/said.awk"), str(FILES / f"{name}.conf")]
+        return subprocess.run(command, capture_output=True, text=True, check=True).stdout
+
+    assert settings("own_hosts") == settings("short") != ""
 
 
 def test_examples_have_every_checker() -> None:

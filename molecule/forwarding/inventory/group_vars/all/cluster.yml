@@ -17,6 +17,7 @@ ha_web_virtual_routers:
     vips: ["fd00:91:16::100", "fd00:91:16::101", "fd00:91:16::102"]
   - {name: inside, vips: [10.91.17.254]}
   - {name: inside6, vips: ["fd00:91:17::fe"]}
+  - {name: cache, hosts: [web2, web3], vips: [10.91.17.200]}
 ha_web_sync_groups:
   - {name: all, routers: [outside, outside6, inside, inside6]}
 ha_web_nat_gateway: [10.91.17.254, "fd00:91:17::fe"]

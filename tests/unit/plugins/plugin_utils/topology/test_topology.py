@@ -129,7 +129,8 @@ def test_short_form_states_everything() -> None:
         "roles": ["firewall", "nfs", "php", "apache", "nginx", "eaccelerator", "realserver", "exporter"],
     }
     topology = build(short()).as_dict()
-    assert [tier["name"] for tier in topology.pop("tiers")] == ["directors", "web", "servers", "storage", "monitor"]
+    tiers = [tier["name"] for tier in topology.pop("tiers")]
+    assert tiers == ["directors", "web", "servers", "routers", "storage", "monitor"]
     assert topology == {
         "directors": [
             {
@@ -202,6 +203,7 @@ def test_short_form_states_everything() -> None:
         "virtual_routers": [
             {
                 "name": "ha_web_ipv4",
+                "own_hosts": False,
                 "vrid": 51,
                 "advert_int_s": 0.1,
                 "down_timer_adverts": 3,
@@ -351,7 +353,7 @@ def test_short_form_states_everything() -> None:
             "all": ["lvs1", "lvs2", "web1", "web2"],
             "directors": ["lvs1", "lvs2"],
             "web": ["web1", "web2"],
-            **{name: [] for name in ("servers", "storage", "monitor", "retired", "outside")},
+            **{name: [] for name in ("servers", "routers", "storage", "monitor", "retired", "outside")},
         },
         "summary": [
             "web   192.0.2.100:80   DR wlc   web1 web2   check http /health   failover bound 0.33 s"

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 # When keepalived has read its configuration, not before: a server that leaves would get its weight back.
-- name: Forget what operators have said of servers that have left
+- name: Remove the track files of servers that have left
   ansible.builtin.shell:
     cmd: |
       set -o pipefail

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: See with which ids this director speaks VRRP, and on which interfaces
+- name: Read the VRIDs and interfaces that keepalived uses
   ansible.builtin.shell:
     cmd: |
       set -o pipefail
@@ -17,7 +17,7 @@
   changed_when: false
   check_mode: false
 
-# Who speaks already does not become a second speaker.
-- name: See that nobody else speaks with an id that is new here
-  ansible.builtin.include_tasks: listen.yml
+# A VRID that the host uses already cannot become a new conflict.
+- name: Check that new VRIDs are free
+  ansible.builtin.include_tasks: listen_for_vrids.yml
   when: keepalived_listen | float > 0 and __keepalived_places.ids is not subset(__keepalived_known.stdout_lines)

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 # A new director would send to servers that are drained.
-- name: Ask the other directors what operators have ordered
+- name: Read drains and live weights from the other directors
   lvs.ha_web.track_files:
     virtual_services: "{{ ha_web_topology.virtual_services }}"
   check_mode: true
@@ -14,14 +14,20 @@
   # Without it one host that cannot be reached ends the play for all.
   ignore_errors: true
 
-# keepalived would create them as well, so that nobody but root may read what is ordered.
-- name: Create the files that operators write into
+# keepalived would create them as well, but readable only by root.
+- name: Create the track files
   lvs.ha_web.track_files:
     virtual_services: "{{ ha_web_topology.virtual_services }}"
     orders: "{{ __keepalived_ordered.results | map(attribute='orders', default={}) | combine }}"
 
-- name: Create the FIFOs, before keepalived.conf names them
+- name: Create keepalived's FIFOs
   ansible.builtin.command:
     argv: [systemd-tmpfiles, --create, "{{ __keepalived_tmpfiles }}"]
     creates: "{{ __keepalived_fifos.lvs }}"
   when: ha_web_topology.monitor.enabled
+
+- name: Fetch the digests of the pages that health checks compare
+  lvs.ha_web.page_digest:
+    pages: "{{ ha_web_topology.pages }}"
+  register: __keepalived_pages
+  when: ha_web_topology.pages | length > 0

@@ -4,7 +4,7 @@
 # Directors that do not accept each other's adverts all take the VIPs. So the backups are muted until the master has
 # been reloaded too. Any time may pass between two tasks, and each may be the last: see files/vrrp_guard.py.
 
-- name: Look who holds VIPs
+- name: Read the directors' addresses
   ansible.builtin.command:
     argv: [ip, -oneline, address]
   register: __keepalived_addresses
@@ -17,33 +17,34 @@
       (ha_web_topology.virtual_routers | first).priorities[inventory_hostname]] }}"
 
 # 2 is a director that takes part, and was left muted.
-- name: Look whether an operator has put the director on standby
+- name: Check whether the director is on standby
   ansible.builtin.command:
     argv: [awk, "{ print $1 != 0 && $1 != 2 }", "{{ ha_web_topology.standby_file }}"]
   register: __keepalived_ordered
   changed_when: false
 
 - name: Move all VIPs to the master
-  ansible.builtin.include_tasks: standby.yml
+  ansible.builtin.include_tasks: set_standby.yml
   vars:
     keepalived_standby: true
-  when: __keepalived_held is not subset(hostvars[__keepalived_speaker].__keepalived_holds)
+  when: __keepalived_held is not subset(hostvars[__keepalived_master].__keepalived_holds)
 
 # As a unit, which a lost connection does not end halfway.
 - name: Mute and reload the backups
   ansible.builtin.command:
     argv: [systemd-run, --quiet, --collect, --pipe, --, /usr/bin/python3, -I, "{{ __keepalived_guard }}", begin]
-    stdin: "{{ told | to_json }}"
+    stdin: "{{ order | to_json }}"
   vars:
-    told:
+    order:
       host: "{{ inventory_hostname }}"
-      routers: "{{ ha_web_topology.virtual_routers }}"
+      routers: "{{ ha_web_topology.virtual_routers | rejectattr('own_hosts') }}"
+      other_vips: "{{ ha_web_topology.virtual_routers | selectattr('own_hosts') | map(attribute='vips') | flatten }}"
       standby_file: "{{ ha_web_topology.standby_file }}"
       standby: "{{ __keepalived_ordered.stdout | int }}"
   no_log: "{{ __keepalived_has_password }}"
   changed_when: true
   any_errors_fatal: true
-  when: inventory_hostname != __keepalived_speaker
+  when: inventory_hostname != __keepalived_master
 
 - name: Reload the master
   ansible.builtin.systemd_service:
@@ -51,10 +52,10 @@
     state: reloaded
     daemon_reload: true
   any_errors_fatal: true
-  when: inventory_hostname == __keepalived_speaker and __keepalived_anew
+  when: inventory_hostname == __keepalived_master and __keepalived_vrrp_changed
 
-# Some changes begin a virtual router anew, which takes as long as a failover. One that cannot have them is no reason to
-# keep the backups muted.
+# Some changes restart a virtual router, which takes as long as a failover. A master that cannot get the VIPs is no
+# reason to keep the backups muted.
 - name: Wait until the master holds the VIPs
   ansible.builtin.shell:
     executable: /bin/bash
@@ -69,33 +70,33 @@
       done
   register: __keepalived_took
   changed_when: false
-  when: inventory_hostname == __keepalived_speaker
+  when: inventory_hostname == __keepalived_master
 
 - name: Check that the backups hear the master
-  ansible.builtin.include_tasks: hear.yml
+  ansible.builtin.include_tasks: check_adverts.yml
   vars:
     __keepalived_stops_if_deaf: true
-  when: inventory_hostname != __keepalived_speaker and hostvars[__keepalived_speaker].__keepalived_took.stdout == 'held'
+  when: inventory_hostname != __keepalived_master and hostvars[__keepalived_master].__keepalived_took.stdout == 'held'
 
-- name: Start the backups that do not run yet
+- name: Start stopped backups
   ansible.builtin.systemd_service:
     name: keepalived
     state: started
     daemon_reload: true
-  when: inventory_hostname != __keepalived_speaker and __keepalived_anew
+  when: inventory_hostname != __keepalived_master and __keepalived_vrrp_changed
 
-- name: Restart the backups where another keepalived has been installed since, or somebody wishes it
+- name: Restart the backups after an upgrade or on request
   ansible.builtin.include_tasks: restart.yml
-  when: inventory_hostname != __keepalived_speaker and __keepalived_anew and __keepalived_wants_restart
+  when: inventory_hostname != __keepalived_master and __keepalived_vrrp_changed and __keepalived_wants_restart
 
 - name: Unmute the directors
   ansible.builtin.command:
     argv: [systemd-run, --quiet, --collect, --pipe, --, /usr/bin/python3, -I, "{{ __keepalived_guard }}", end]
     removes: "{{ __keepalived_guard_order }}"
 
-- name: Forget what operators have said of servers that have left
-  ansible.builtin.import_tasks: forget.yml
+- name: Remove stale track files
+  ansible.builtin.import_tasks: remove_stale_track_files.yml
 
-- name: Restart the master too
+- name: Restart the master after an upgrade or on request
   ansible.builtin.include_tasks: restart.yml
-  when: inventory_hostname == __keepalived_speaker and __keepalived_anew and __keepalived_wants_restart
+  when: inventory_hostname == __keepalived_master and __keepalived_vrrp_changed and __keepalived_wants_restart

@@ -3,7 +3,7 @@
 ---
 # Directors that do not accept each other's adverts all take the VIPs, and would keep them.
 
-- name: Read what directors say that are not in this run
+- name: Read the VRRP settings of directors that are not in this run
   ansible.builtin.shell:
     cmd: |
       set -o pipefail
@@ -13,19 +13,19 @@
       {{ __keepalived_says }} | grep ^anew
     executable: /bin/bash
   delegate_to: "{{ item }}"
-  loop: "{{ __keepalived_apart }}"
+  loop: "{{ __keepalived_absent }}"
   register: __keepalived_others_say
   changed_when: false
   check_mode: false
-  # Who cannot be reached, or does not run, says nothing.
+  # One that is unreachable or stopped sends no adverts.
   failed_when: false
   ignore_unreachable: true
   # Without it one host that cannot be reached ends the play for all.
   ignore_errors: true
-  # A password of VRRP may be among it.
+  # They may include a password.
   no_log: true
 
-- name: Find out what this one is to say
+- name: Render this director's VRRP settings
   ansible.builtin.shell:
     cmd: |
       set -o pipefail
@@ -37,11 +37,11 @@
   check_mode: false
   no_log: true
   vars:
-    # They say nothing of it, and are found later.
+    # Digests do not matter here, and are fetched later.
     __keepalived_pages: {digests: "{{ dict(names | zip(names)) }}"}
     names: "{{ ha_web_topology.pages | map(attribute='name') }}"
 
-- name: Stop where they would not hear each other
+- name: Check that the directors would accept each other's adverts
   ansible.builtin.assert:
     that: __keepalived_deaf | length == 0
     fail_msg: >-

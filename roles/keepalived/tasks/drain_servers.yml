@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Read what keepalived manages so far
+- name: Read keepalived's current configuration
   ansible.builtin.shell:
     cmd: >-
       test ! -d /etc/keepalived ||
@@ -13,7 +13,7 @@
   no_log: true
   when: __keepalived_undeclared.leave | length > 0
 
-- name: Read which weights operators have changed
+- name: Read drains and live weights
   lvs.ha_web.track_files:
     virtual_services: "{{ ha_web_topology.virtual_services }}"
   register: __keepalived_weighed
@@ -21,21 +21,21 @@
   changed_when: false
   when: __keepalived_undeclared.enter | length > 0
 
-- name: Have servers in that must take over
+- name: Add the servers that take over
   lvs.ha_web.ipvs:
     services: "{{ __keepalived_pool.enter }}"
     allow: [add, update]
   when: __keepalived_pool.enter | length > 0
 
-- name: Send nothing new to servers that leave
+- name: Set the weight of leaving servers to 0
   lvs.ha_web.ipvs:
     state: drained
     services: "{{ __keepalived_pool.leave }}"
   when: __keepalived_pool.leave | length > 0
 
 # Clients that keep a connection would otherwise use it until it is cut. A reload has the old processes finish the
-# requests they have, and close what is at rest.
-- name: Have them close connections at rest
+# requests they have, and close idle connections.
+- name: Close idle connections on leaving servers
   ansible.builtin.shell:
     # The module would start it where it does not run.
     cmd: if systemctl is-active --quiet {{ item.1 }}; then systemctl reload {{ item.1 }} && echo reloaded; fi
@@ -52,7 +52,7 @@
   ignore_errors: true
   when: keepalived_drain_timeout | int > 0
 
-- name: Wait for the connections that they have
+- name: Wait for the connections of leaving servers to end
   lvs.ha_web.ipvs:
     state: drained
     services: "{{ __keepalived_pool.leave }}"

@@ -1,15 +1,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# A director that hears nobody takes all VIPs, whoever has them.
-- name: Hear another in each virtual router
+# A host that hears no master takes the VIPs, whoever has them.
+- name: Check that the master's adverts arrive
+  vars:
+    routers: "{{ __keepalived_awaited | default(__keepalived_self.director_routers) }}"
+    peers: "{{ routers | map(attribute='hosts') | flatten | unique | reject('eq', inventory_hostname) }}"
   block:
     # By name: a router may hold a password, and Ansible shows the item of a task that fails.
-    - name: Listen for their adverts
+    - name: Listen for the master's adverts
       lvs.ha_web.vrrp_info:
         interface: "{{ router.members[inventory_hostname].interface or keepalived_interface }}"
         seconds: "{{ 3.5 * router.advert_int_s }}"
-      loop: "{{ ha_web_topology.virtual_routers | map(attribute='name') }}"
+      loop: "{{ routers | map(attribute='name') }}"
       register: __keepalived_others
       until: router.vrid in __keepalived_others.speakers | map(attribute='vrid')
       retries: 20
@@ -23,10 +26,10 @@
         state: stopped
       when: __keepalived_stops_if_deaf is defined
 
-    - name: Stop where directors do not hear each other
+    - name: Fail because no adverts arrive
       ansible.builtin.fail:
         msg: >-
-          {{ inventory_hostname }} hears no VRRP from {{ __keepalived_peers | join(', ') }}, and would hold the VIPs
+          {{ inventory_hostname }} hears no VRRP from {{ peers | join(', ') }}, and would hold the VIPs
           beside them. Something drops protocol 112 between them: a firewall such as ufw or firewalld on
           {{ inventory_hostname }}, or one of the network. docs/networks.md says what must pass. Let it pass, and run
           again.{{ ' Until then keepalived is stopped there.' if __keepalived_stops_if_deaf is defined else '' }}

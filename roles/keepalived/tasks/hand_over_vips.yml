@@ -1,22 +1,22 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Look who could take the VIPs
-  ansible.builtin.import_tasks: peers.yml
+- name: Check the other directors
+  ansible.builtin.import_tasks: check_peers.yml
 
-- name: Stop keepalived, which hands them over
+- name: Stop keepalived to hand the VIPs over
   ansible.builtin.systemd_service:
     name: keepalived
     state: stopped
   register: __keepalived_resigned
   when: __keepalived_readiness.runs
 
-# Who gets them by its priority may have lost of it: nobody waits for ever.
-- name: Wait until they have them
+# Tracking may have lowered a priority, so that another director gets them: the wait is limited.
+- name: Wait until other directors hold the VIPs
   ansible.builtin.command:
     argv: [ip, -oneline, address]
-  delegate_to: "{{ item.director }}"
-  loop: "{{ ha_web_topology | lvs.ha_web.successors(__keepalived_peers) }}"
+  delegate_to: "{{ item.hosts | select('in', __keepalived_peers) | first }}"
+  loop: "{{ __keepalived_self.director_routers }}"
   register: __keepalived_addresses
   until: item.vips is subset(__keepalived_held)
   retries: 10

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Listen for others that speak VRRP
+- name: Listen for foreign VRRP adverts
   lvs.ha_web.vrrp_info:
     interface: "{{ item }}"
     seconds: "{{ [keepalived_listen | float, __keepalived_self.three_adverts] | max }}"
@@ -9,10 +9,10 @@
   register: __keepalived_heard
   when: __keepalived_places.ids | select('match', item ~ ' ') is not subset(__keepalived_known.stdout_lines)
 
-- name: Stop where the id of a virtual router is taken
+- name: Check that no foreign router has our VRIDs
   ansible.builtin.assert:
     that: errors | length == 0
     fail_msg: "{{ errors }}"
     quiet: true
   vars:
-    errors: "{{ __keepalived_heard.results | lvs.ha_web.vrid_errors(ha_web_topology, inventory_hostname) }}"
+    errors: "{{ lookup('lvs.ha_web.role', 'keepalived', heard=__keepalived_heard.results).errors }}"
