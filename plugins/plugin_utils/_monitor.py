@@ -15,7 +15,7 @@ from ..module_utils._problems import Problem
 from ..module_utils._track_paths import keepalived_weighs
 from ._fields import Entry, Problems, ip, mappings, quote, quote_name
 from ._topology.model import endpoint
-from ._topology.tiers import TIERS, exporters
+from ._topology.tiers import NODE_EXPORTER
 
 ROLES = ("operator", "viewer")
 USER_KEYS = ("name", "role", "password", "password_hash")
@@ -135,10 +135,7 @@ def addresses(topology: Mapping[str, Any], node: str) -> list[str]:
     if node not in topology["monitor"]["hosts"]:
         return [own]
     vips = [
-        vip.partition("/")[0]
-        for router in topology["virtual_routers"]
-        if node in router["priorities"]
-        for vip in router["vips"]
+        vip.partition("/")[0] for router in _routers(topology) if node in router["priorities"] for vip in router["vips"]
     ]
     return list(dict.fromkeys([own, *vips]))
 
@@ -176,6 +173,7 @@ def configuration(
     monitor, nodes = topology["monitor"], topology["nodes"]
     declared = users(values["users"])
     directors = [one["name"] for one in topology["directors"]]
+    tiers = {one["name"]: one for one in topology["tiers"]}
     return {
         "node": node,
         "page": node in monitor["hosts"],
@@ -188,18 +186,23 @@ def configuration(
         "nodes": [
             {
                 "name": name,
-                "groups": [tier for tier in TIERS if name in groups.get(tier, ())],
+                "groups": [tier for tier in tiers if name in groups.get(tier, ())],
                 "address": one["management_address"],
             }
             for name, one in nodes.items()
-            if any(name in groups.get(tier, ()) for tier in TIERS)
+            if any(name in groups.get(tier, ()) for tier in tiers)
+        ],
+        "tiers": [
+            {"name": name, "title": one["title"], "units": one["units"], "exporters": list(one["exporters"])}
+            for name, one in tiers.items()
         ],
         "monitors": monitor["hosts"],
-        "routers": [_router(one, values["preempt"]) for one in topology["virtual_routers"]],
+        "routers": [_router(one, values["preempt"]) for one in _routers(topology)],
         "services": _services(topology["virtual_services"]),
         "standby_file": topology["standby_file"],
         "shares": [{"path": one["mount"], "server": one["server"]} for one in topology["shares"]],
-        "web_ports": exporters(["web"]),
+        # Of all exporters. During an upgrade the previous release's service reads this key too.
+        "web_ports": NODE_EXPORTER | {name: port for one in tiers.values() for name, port in one["exporters"].items()},
         "events_file": "/var/lib/ha-web-exporter/events.jsonl",
         "configuration_file": "/var/lib/ha-web/keepalived.conf.shown",
         "actions_file": "/var/lib/ha-web-monitor/actions.jsonl",
@@ -218,6 +221,12 @@ def hosts(topology: Mapping[str, Any], node: str, names: Iterable[str]) -> list[
 def _known(node: str) -> list[str]:
     """Return the inventory's name of a node where it may be one in the DNS, or an address."""
     return [node] if ip(node) or _DNS_NAME.fullmatch(node) else []
+
+
+def _routers(topology: Mapping[str, Any]) -> list[Mapping[str, Any]]:
+    """Return the virtual routers of the directors. No other host reports its VRRP state."""
+    directors = {one["name"] for one in topology["directors"]}
+    return [one for one in topology["virtual_routers"] if directors.issuperset(one["members"])]
 
 
 def _router(router: Mapping[str, Any], preempt: bool) -> dict[str, Any]:

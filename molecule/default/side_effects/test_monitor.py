@@ -107,6 +107,7 @@ def test_all_is_well_and_said(monitor: Monitor, cluster: Cluster) -> None:
     assert [one["table"] for one in found["directors"]] == ["equal", "equal"]
     assert {one["reach"] for one in found["directors"] + found["web"] + found["storage"]} == {"ok"}
     assert {share["state"] for one in found["web"] for share in one["storage"]} == {"ok"}
+    assert found["storage"][0]["units"] == {"nfs-server": "running"}
     assert {one["opcache"]["enabled"] for one in found["web"]} == {True}
     assert (found["user"], found["role"]) == ("olga", "operator")
 

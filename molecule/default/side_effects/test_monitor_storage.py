@@ -19,6 +19,18 @@ def alerts(cluster: Cluster) -> set[tuple[str, str]]:
     return {(one["labels"]["alertname"], one["labels"].get("node", "")) for one in said["data"]["alerts"]}
 
 
+def test_nfs_server_stopped(cluster: Cluster, monitor: Monitor) -> None:
+    cluster.run("store1", "systemctl stop nfs-server")
+    try:
+        state = monitor.wait_until("the stopped unit", lambda seen: "unit_down" in codes(seen) and seen, 60)
+        [found] = (one for one in state["findings"] if one["code"] == "unit_down")
+        assert found["text"] == "nfs-server is not running on store1."
+        assert "storage_down" not in codes(state)
+    finally:
+        cluster.run("store1", "systemctl start nfs-server")
+    monitor.wait_until("a state without findings", lambda state: not state["findings"], BOOT_S)
+
+
 def test_storage_gone(cluster: Cluster, monitor: Monitor) -> None:
     # The end of a kernel's NFS server speaks to rpcbind on the loopback: it stays.
     cluster.run("store1", "ip link set eth0 down")

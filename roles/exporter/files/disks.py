@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Keeps a textfile of whether the node's folders can be written to, and which releases they hold: disks.py TEXTFILE.
+"""Writes a textfile about a node's read-only folders, releases and units: disks.py TEXTFILE [UNIT_PATTERN...].
 
 The node exporter goes by how a file system is mounted, which does not show that ext4 has stopped after an error.
 """
@@ -14,8 +14,10 @@ from typing import NoReturn
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import is_read_only, replace
 from textfile import metric
+from units import Units
 
 EVERY_S = 15.0
+RETRY_S = 4.0  # while a unit does not run
 FOLDERS = ("/etc", "/var/lib", "/var/log")  # others may be read-only on purpose
 APPLICATIONS = Path("/srv/applications")
 
@@ -27,14 +29,15 @@ def releases(homes: Path) -> str:
     return metric("ha_web_release_info", "gauge", "The release of an application that serves.", samples)
 
 
-def main(textfile: str) -> NoReturn:
+def main(textfile: str, *patterns: str) -> NoReturn:
     """Look again and again."""
+    units = Units(patterns)
     while True:
         samples = [({"path": folder}, int(is_read_only(folder))) for folder in FOLDERS]
         disks = metric("ha_web_read_only", "gauge", "Whether a folder can only be read.", samples)
-        replace(textfile, disks + releases(APPLICATIONS), durable=False)
-        time.sleep(EVERY_S)
+        replace(textfile, disks + releases(APPLICATIONS) + units.metrics(time.monotonic()), durable=False)
+        time.sleep(RETRY_S if units.inactive_since else EVERY_S)
 
 
 if __name__ == "__main__":
-    main(sys.argv[1])
+    main(*sys.argv[1:])

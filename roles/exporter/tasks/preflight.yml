@@ -4,7 +4,9 @@
 - name: Stop on a host that is no part of the cluster
   ansible.builtin.assert:
     that: inventory_hostname in ha_web_topology.nodes
-    fail_msg: "{{ inventory_hostname }} is in none of the groups directors, web, storage and monitor. Put it into one."
+    fail_msg: >-
+      {{ inventory_hostname }} is not a node of the cluster. Add it to one of the groups
+      {{ ha_web_topology.tiers | map(attribute='group') | select('in', ha_web_topology.groups) | join(', ') }}.
     quiet: true
 
 - name: Stop where the secret can be guessed

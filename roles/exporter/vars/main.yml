@@ -19,7 +19,8 @@ __exporter_steps_of_all:
   - copy: {src: "{{ role_path }}/../../plugins/module_utils/{item}", dest: "{{ __exporter_shared }}/{item}"}
     each: [_atomic_write.py]
     restarts: *programs
-  - copy: {src: disks.py, dest: "{{ __exporter_programs }}/disks.py"}
+  - copy: {src: "{item}", dest: "{{ __exporter_programs }}/{item}"}
+    each: [units.py, disks.py]
     restarts: ha-web-disks
   - template: {src: ha-web-disks.service.j2, dest: /etc/systemd/system/ha-web-disks.service}
     restarts: ha-web-disks
@@ -85,6 +86,8 @@ __exporter_directs: "{{ 'directors' in group_names }}"
 __exporter_web: "{{ 'web' in group_names }}"
 __exporter_certified: "{{ __exporter_web or __exporter_directs or 'monitor' in group_names }}"
 __exporter_address: "{{ ha_web_topology.nodes[inventory_hostname].management_address }}"
+__exporter_units: "{{ ha_web_topology.tiers | selectattr('name', 'in', ha_web_topology.nodes[inventory_hostname].tiers)
+  | map(attribute='units') | flatten | unique }}"
 __exporter_askers: "{{ ha_web_topology.nodes[inventory_hostname] | lvs.ha_web.exporter_askers }}"
 __exporter_daemons: "{{ __exporter_wishes | lvs.ha_web.exporter_daemons }}"
 __exporter_wishes:

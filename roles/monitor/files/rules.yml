@@ -88,11 +88,16 @@ groups:
         for: 15s
         labels: {severity: critical}
         annotations: *words
+      - alert: HaWebUnitDown
+        expr: max without (text, remedy) (ha_web_finding{code="unit_down"})
+        for: 15s
+        labels: {severity: critical}
+        annotations: *words
       - alert: HaWebExporterDown
-        # One that has never told anything may be switched off in the inventory.
+        # One that has never answered may be switched off in the inventory.
         expr: >-
           max without (text, remedy) (ha_web_finding{code="exporter_down"})
-          and on (node, job) max_over_time(up{job=~"nginx|apache|opcache"}[7d]) == 1
+          and on (node, job) max_over_time(up{job!~"node|findings"}[7d]) == 1
         for: 15s
         labels: {severity: warning}
         annotations: *words

@@ -27,14 +27,16 @@ __monitor_steps:
       restarts: ha-web-monitor-front
       when: "{{ monitor_pam_service | length > 0 }}"
 
-    # The service.
+    # The service. Each file comes before those that need it, so that it can still start after an interrupted upgrade.
     - file: {path: "{item}", state: directory}
       each: ["{{ __monitor_program }}/ha_web_monitor", "{{ __monitor_shared }}"]
       purge: "**"
-    - copy: {src: service/ha_web_monitor/, dest: "{{ __monitor_program }}/ha_web_monitor"}
+    - template: {src: config.json.j2, dest: "{{ __monitor_folder }}/config.json", group: ha-web-monitor, mode: "0640"}
       read_by: ha-web-monitor
     - copy: {src: "{{ role_path }}/../../plugins/module_utils/{item}", dest: "{{ __monitor_shared }}/{item}"}
-      each: [_track_files.py, _atomic_write.py]
+      each: [_atomic_write.py, _track_files.py]
+      read_by: ha-web-monitor
+    - copy: {src: service/ha_web_monitor/, dest: "{{ __monitor_program }}/ha_web_monitor"}
       read_by: ha-web-monitor
     - copy:
         content: "{{ __monitor_secret }}\n"
@@ -42,8 +44,6 @@ __monitor_steps:
         group: ha-web-monitor
         mode: "0640"
       secret: true
-      read_by: ha-web-monitor
-    - template: {src: config.json.j2, dest: "{{ __monitor_folder }}/config.json", group: ha-web-monitor, mode: "0640"}
       read_by: ha-web-monitor
     - file: {path: "{{ __monitor_folder }}/peers.pem", mode: "0644"}
       read_by: ha-web-monitor
@@ -139,6 +139,7 @@ __monitor_made: "{{ ha_web_topology
 
 # What Prometheus asks.
 __monitor_nodes: "{{ __monitor_made.service.nodes }}"
+__monitor_tiers: "{{ __monitor_made.service.tiers }}"
 __monitor_ports: "{{ __monitor_made.service.web_ports }}"
 
 __monitor_folder: /etc/ha-web-monitor

@@ -234,6 +234,17 @@ def test_preemption_is_the_routers_or_else_the_roles(declared: bool | None, told
     assert router["preempt"] is told
 
 
+def test_a_router_of_other_hosts_is_left_out() -> None:
+    known = topology()
+    [own] = known["virtual_routers"]
+    other = {"name": "db", "vips": ["192.0.2.200"], "members": {"web1": {}}, "priorities": {"web1": 100}}
+    known["virtual_routers"].append({**own, **other})
+    known["monitor"]["hosts"] = ["web1"]
+    made = monitor_configuration(known, GROUPS, "web1", VALUES)
+    assert [one["name"] for one in made["service"]["routers"]] == [own["name"]]
+    assert made["addresses"] == ["10.0.0.21"]
+
+
 def test_users_have_their_roles_and_no_password() -> None:
     told = configured(users=[ANNA, BERT])["service"]
     assert (told["operators"], told["viewers"]) == (["anna"], ["bert"])

@@ -40,16 +40,21 @@ const service = (one) => ({
     servers: one.servers.map(server),
 });
 
-const web = (one) => ({
-    ...without(one, ['age', 'requests_per_second', 'connections', 'workers_busy', 'workers_idle', 'load', 'opcache']),
+const unknown = (states) => Object.fromEntries(Object.keys(states).map((name) => [name, 'unknown']));
+
+const node = (one) => ({
+    ...without(one, ['age', 'load']),
     reach: 'unknown',
     error: '',
-    releases: [],
-    exporters: Object.fromEntries(Object.keys(one.exporters).map((name) => [name, 'unknown'])),
-    storage: one.storage.map((share) => ({ ...share, state: 'unknown' })),
+    units: unknown(one.units),
+    exporters: unknown(one.exporters),
 });
 
-const storage = (one) => ({ ...without(one, ['age', 'load']), reach: 'unknown', error: '' });
+const web = (one) => ({
+    ...without(node(one), ['requests_per_second', 'connections', 'workers_busy', 'workers_idle', 'opcache']),
+    releases: [],
+    storage: one.storage.map((share) => ({ ...share, state: 'unknown' })),
+});
 
 /** The same cluster with every figure forgotten: what is declared stays, what was measured does not. */
 export function forgotten(state) {
@@ -60,7 +65,7 @@ export function forgotten(state) {
         directors: state.directors.map(director),
         services: state.services.map(service),
         web: state.web.map(web),
-        storage: state.storage.map(storage),
+        ...Object.fromEntries(state.tiers.map(({ name }) => [name, state[name].map(node)])),
         prometheus: 'unknown',
     };
 }

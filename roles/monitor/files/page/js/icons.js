@@ -20,7 +20,7 @@ const STROKES = {
 
 const SAME = {
     ok: 'up', equal: 'up', gone: 'down', stopped: 'down', differs: 'fault', critical: 'down', warning: 'fault',
-    info: 'backup',
+    info: 'backup', running: 'up', starting: 'updating',
 };
 
 /** The sign of a state; ``place`` are SVG's own x, y, width and height. */

@@ -16,10 +16,11 @@ import { section } from './parts.js';
 import { parse } from './router.js';
 import { services } from './services.js';
 import { theme } from './theme.js';
+import { tiers } from './tiers.js';
 import { timeline } from './timeline.js';
 import { topology } from './topology.js';
 import { findings, verdict, verdictBar } from './verdict.js';
-import { storage, web } from './web.js';
+import { web } from './web.js';
 
 const REFRESH = 15; // seconds between two questions for what does not stream
 const NARROWEST = 240; // pixels of a picture: a window may have no room at all for a moment
@@ -38,7 +39,7 @@ const main = document.getElementById('main');
 const overview = () => [
     findings(app),
     section('cluster', 'Cluster', null, h('div', { class: 'card picture' }, topology(app.state, app.width))),
-    services(app), directors(app), web(app), storage(app),
+    services(app), directors(app), web(app), ...tiers(app),
 ];
 
 const VIEWS = {

@@ -10,6 +10,10 @@ import { tone, word } from './words.js';
 
 export const badge = (state, text = word(state)) => h('span', { class: `badge ${tone(state)}` }, icon(state), text);
 
+/** A list of [name, state]. */
+export const badges = (states) => h('ul', { class: 'bare' }, states.map(
+    ([name, state]) => h('li', null, badge(state, `${name} ${word(state)}`))));
+
 /** A figure's text, quiet where it is not known. */
 export const figure = (text) => (text === UNKNOWN ? h('span', { class: 'none' }, text) : text);
 
@@ -34,6 +38,12 @@ export function memory(used, free) {
             s('rect', { class: 'free', width: 100, height: 1 }),
             s('rect', { class: 'used', width: all ? (100 * used) / all : 0, height: 1 })),
         h('small', null, `${bytes(used)} of ${bytes(all)}`));
+}
+
+/** A node's exporters: those that do not answer, or that all do. */
+export function exporters(node) {
+    const silent = Object.entries(node.exporters).filter(([, state]) => state !== 'ok');
+    return silent.length ? badges(silent) : badge('ok');
 }
 
 export const serverLink = (name) => h('a', { href: link('server', name) }, name);

@@ -4,7 +4,7 @@
 
 import { UNKNOWN, count, perSecond } from './format.js';
 import { link } from './router.js';
-import { directorState, word, worst } from './words.js';
+import { directorState, nodeState, word, worst } from './words.js';
 
 const MOST = 12; // more real servers than these are drawn as one, but for those in trouble
 
@@ -95,12 +95,14 @@ const serverNode = (server) => ({
     link: server.many ? '#/' : link('server', server.name),
 });
 
-const storageNode = (storage) => ({
-    key: `storage ${storage.name}`, kind: 'storage', title: storage.name,
-    state: storage.reach, detail: `storage ${word(storage.reach)}`,
-});
+/** The nodes of all other tiers, which share one layer. Real servers are in the picture already. */
+const others = (state) => state.tiers.filter(({ name }) => name !== 'servers').flatMap(
+    (tier) => state[tier.name].map((node) => ({
+        key: `${tier.name} ${node.name}`, kind: 'tier', title: node.name, state: nodeState(node),
+        detail: `${word(nodeState(node))} · ${tier.title}`, shares: node.shares,
+    })));
 
-function edges(state, drawn, addresses) {
+function edges(state, drawn, addresses, behind) {
     const found = [];
     for (const vip of addresses) {
         const rate = vipRate(vip.address, state.services);
@@ -117,13 +119,11 @@ function edges(state, drawn, addresses) {
             found.push({ from: `director ${director}`, to: `server ${server.name}`, rate, state: server.state });
         }
         const mounts = state.web.filter((node) => server.names.includes(node.name)).flatMap((node) => node.storage);
-        for (const store of state.storage) {
-            const used = mounts.filter((mount) => store.shares.includes(mount.path)).map((mount) => mount.state);
+        for (const node of behind) {
+            const used = mounts.filter((mount) => node.shares.includes(mount.path)).map((mount) => mount.state);
             if (!used.length) continue;
             const mounted = ['gone', 'unknown', 'ok'].find((one) => used.includes(one));
-            found.push({
-                from: `server ${server.name}`, to: `storage ${store.name}`, rate: 0, mount: true, state: mounted,
-            });
+            found.push({ from: `server ${server.name}`, to: node.key, rate: 0, mount: true, state: mounted });
         }
     }
     return found.map((edge) => ({ ...edge, key: `${edge.from} > ${edge.to}`, flow: flow(edge.rate) }));
@@ -180,19 +180,20 @@ export function layout(state, width) {
     const wide = width >= 640;
     const addresses = vips(state);
     const drawn = servers(state);
+    const behind = others(state);
     const total = sum(state.services.map((service) => service.connections_per_second));
     const layers = [
         [{ key: 'clients', kind: 'clients', title: 'Clients', state: 'info', detail: perSecond(total) }],
         addresses.map(vipNode),
         state.directors.map(directorNode),
         drawn.map(serverNode),
-        state.storage.map(storageNode),
+        behind,
     ].filter((layer) => layer.length);
     const { height, place } = wide ? columns(layers, width) : rows(layers, width);
     const nodes = layers.flatMap((layer, number) =>
         layer.map((node, index) => ({ ...node, ...place(number, index) })));
     const at = new Map(nodes.map((node) => [node.key, node]));
-    const lines = edges(state, drawn, addresses)
+    const lines = edges(state, drawn, addresses, behind)
         .filter((edge) => at.has(edge.from) && at.has(edge.to))
         .map((edge) => ({ ...edge, d: path(at.get(edge.from), at.get(edge.to), wide) }));
     return { width, height: Math.ceil(height), nodes, edges: lines };

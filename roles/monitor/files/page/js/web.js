@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // SPDX-FileCopyrightText: The lvs.ha_web authors
-/** Web and storage nodes. */
+/** Web nodes. */
 
 import { h } from './dom.js';
-import { UNKNOWN, number, percent, perSecond, span, whole } from './format.js';
-import { amount, badge, button, cell, facts, figure, heads, memory, section, serverLink } from './parts.js';
-import { word } from './words.js';
+import { UNKNOWN, number, percent, perSecond, whole } from './format.js';
+import { amount, badge, button, cell, exporters, facts, heads, memory, section, serverLink } from './parts.js';
 
 export const workers = (node) => node.workers_busy === null && node.workers_idle === null ? UNKNOWN
     : `${whole(node.workers_busy)} busy, ${whole(node.workers_idle)} idle`;
@@ -25,12 +24,6 @@ export const releases = (node) => node.releases.length
 /** The hit rate, or why there is none. */
 export const hits = (node) => node.opcache === null ? UNKNOWN
     : node.opcache.enabled ? percent(node.opcache.hit_rate) : 'off';
-
-const exporters = (node) => {
-    const silent = Object.entries(node.exporters).filter(([, state]) => state !== 'ok');
-    return silent.length ? h('ul', { class: 'bare' }, silent.map(
-        ([name, state]) => h('li', null, badge(state, `${name} ${word(state)}`)))) : badge('ok');
-};
 
 const row = (app, node) => h('tr', { 'data-key': node.name },
     h('th', { scope: 'row' }, serverLink(node.name)),
@@ -58,15 +51,3 @@ export const web = (app) => section('web', 'Web nodes',
     hasReleases(app) ? h('article', { class: 'card' },
         h('header', null, h('h3', null, 'Releases')),
         facts(app.state.web.map((node) => [node.name, releases(node)]))) : null);
-
-const store = (one) => h('article', { class: 'card', 'data-key': one.name },
-    h('header', null, h('h3', null, one.name), badge(one.reach)),
-    one.error ? h('p', { class: 'reason' }, one.error) : null,
-    facts([
-        ['Shares', h('code', null, one.shares.join(', '))],
-        ['Load', figure(number(one.load))],
-        ['Figures', one.age === null ? figure(UNKNOWN) : `${span(one.age)} old`],
-    ]));
-
-export const storage = (app) => app.state.storage.length
-    ? section('storage', 'Storage', null, h('div', { class: 'deck' }, app.state.storage.map(store))) : null;

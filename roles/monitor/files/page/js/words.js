@@ -13,6 +13,8 @@ const WORDS = {
     backup: ['backup', 'calm'],
     standby: ['standby', 'quiet'],
     fault: ['fault', 'bad'],
+    running: ['running', 'good'],
+    starting: ['starting', 'busy'],
     stopped: ['stopped', 'bad'],
     ok: ['ok', 'good'],
     held: ['held', 'good'],
@@ -35,6 +37,12 @@ export function directorState(director) {
     const states = new Set(director.routers.map((router) => router.state));
     for (const state of ['fault', 'stopped', 'unknown', 'master']) if (states.has(state)) return state;
     return director.standby ? 'standby' : states.size ? 'backup' : 'unknown';
+}
+
+/** A node of any tier in one word. */
+export function nodeState(node) {
+    if (node.reach !== 'ok') return node.reach;
+    return ['stopped', 'starting'].find((state) => Object.values(node.units).includes(state)) ?? 'ok';
 }
 
 const WORST_FIRST = ['down', 'unknown', 'updating', 'drained', 'weighted', 'up'];

@@ -24,8 +24,18 @@ class Node:
 
 
 @dataclass(frozen=True)
+class Tier:
+    """A row of the collection's table of tiers. Nodes name their tiers in ``groups``."""
+
+    name: str
+    title: str
+    units: tuple[str, ...]  # patterns
+    exporters: tuple[str, ...]  # besides the node exporter
+
+
+@dataclass(frozen=True)
 class Router:
-    """A virtual router."""
+    """A virtual router of the directors."""
 
     name: str
     vips: tuple[str, ...]
@@ -80,6 +90,7 @@ class Configuration:
     origins: frozenset[str]
     directors: tuple[Node, ...]
     nodes: tuple[Node, ...]
+    tiers: tuple[Tier, ...]
     monitors: tuple[str, ...]
     routers: tuple[Router, ...]
     services: tuple[Service, ...]
@@ -97,6 +108,10 @@ class Configuration:
     def group(self, name: str) -> list[Node]:
         """Return the nodes of a group."""
         return [node for node in self.nodes if name in node.groups]
+
+    def plain_tiers(self) -> list[Tier]:
+        """Return the tiers without a view of their own."""
+        return [tier for tier in self.tiers if tier.name not in ("directors", "web")]
 
     def hosts(self) -> list[Node]:
         """Return all hosts of the role: each of them has an agent."""
@@ -136,6 +151,9 @@ def _build(data: dict[str, Any], secret: str) -> Configuration:
         origins=frozenset(data["origins"]),
         directors=tuple(Node(one["name"], one["address"]) for one in data["directors"]),
         nodes=tuple(Node(one["name"], one["address"], tuple(one["groups"])) for one in data["nodes"]),
+        tiers=tuple(
+            Tier(one["name"], one["title"], tuple(one["units"]), tuple(one["exporters"])) for one in data["tiers"]
+        ),
         monitors=tuple(data["monitors"]),
         routers=tuple(
             Router(one["name"], tuple(one["vips"]), one["priorities"], one["preempt"]) for one in data["routers"]

@@ -12,12 +12,16 @@ from typing import Any, NamedTuple
 from . import pool
 from .configuration import Configuration, Router, Service
 from .figures import Figures
-from .view import KEY, NOTHING, Director, Key, Scrapes, Seen, Vrrp, clock_errors, latest, reach
+from .view import KEY, NOTHING, Director, Key, Scrapes, Seen, Vrrp, clock_errors, exporters, latest, reach, units
 
 _LEVELS = ("critical", "warning")
 _FULL = 0.02  # of a disk, that is left
 _RENEW_DAYS = 14
 _CLOCK = 10  # seconds
+# Tiers whose nodes may fail without an outage, with the prefix of their findings' codes.
+_REDUNDANT = {"servers": "host", "monitor": "monitor"}
+# Units whose failure keepalived_down and exporter_down report, and sooner than the nodes do.
+_WATCHED = {"directors": ("keepalived",), "web": ("nginx", "apache2", "php*-fpm")}
 
 
 class Finding(NamedTuple):
@@ -51,7 +55,7 @@ class Situation(NamedTuple):
 
 def findings(situation: Situation) -> list[Finding]:
     """Return them all, the worst first, and among equals in the order below."""
-    kinds = (_routers, _directors, _tables, _services, _shares, _web, _storage, _other_hosts, _machines, _history)
+    kinds = (_routers, _directors, _tables, _services, _shares, _hosts, _daemons, _machines, _history)
     return sorted((one for kind in kinds for one in kind(situation)), key=lambda one: _LEVELS.index(one.level))
 
 
@@ -60,7 +64,7 @@ def verdict(situation: Situation, found: Sequence[dict[str, Any]]) -> dict[str, 
     levels = [one["level"] for one in found]
     known = [one for one in situation.directors if one.notify_age is not None and one.table is not None]
     if "critical" not in levels and not known:
-        return {"level": "unknown", "text": "No director tells its state: nothing is known of the cluster."}
+        return {"level": "unknown", "text": "No director reports its state: the state of the cluster is unknown."}
     if levels:
         more = f" And {len(found) - 1} more." if len(found) > 1 else ""
         return {"level": levels[0], "text": f"{found[0]['text']}{more}"}
@@ -92,7 +96,7 @@ def _router(situation: Situation, router: Router) -> Iterator[Finding]:
             "critical",
             "two_masters",
             f"{' and '.join(masters)} are both master of {router.name}.",
-            "They do not hear each other: look at the network and the firewall between them (VRRP, protocol 112).",
+            "Adverts are lost: check the network and the firewall between them (VRRP, protocol 112).",
             masters,
             [{"router": router.name}],
         )
@@ -100,7 +104,7 @@ def _router(situation: Situation, router: Router) -> Iterator[Finding]:
         yield Finding(
             "critical",
             "no_master",
-            f"Nobody is master of {router.name}.",
+            f"No director is master of {router.name}.",
             "Look into keepalived's journal on the directors: journalctl -u keepalived.",
             list(on),
             [{"router": router.name}],
@@ -179,7 +183,7 @@ def _directors(situation: Situation) -> Iterator[Finding]:
                 "critical",
                 "director_down",
                 f"{one.name} does not answer: {one.error}.",
-                f"Start {one.name}, or mend its network. Its state is not known.",
+                f"Start {one.name}, or fix its network. Its state is not known.",
                 [one.name],
                 [_silent(one.name)],
             )
@@ -190,7 +194,7 @@ def _directors(situation: Situation) -> Iterator[Finding]:
                 "warning",
                 "director_unknown",
                 f"The state of {one.name} is not known: {one.error or 'it has not answered yet'}.",
-                f"Wait some seconds. If it stays so, look whether {one.name} runs.",
+                f"Wait some seconds. If it stays so, check that {one.name} runs.",
                 [one.name],
                 [_silent(one.name)],
             )
@@ -205,7 +209,7 @@ def _reached(situation: Situation, one: Director) -> Iterator[Finding]:
             "critical",
             "keepalived_down",
             f"keepalived of {one.name} does not run.",
-            f"Start it on {one.name}: systemctl start keepalived. Its journal says why it ended.",
+            f"Start it on {one.name}: systemctl start keepalived. Its journal shows why it stopped.",
             [one.name],
             [{"node": one.name, "part": part} for (part,), up in parts.items() if not up],
         )
@@ -218,7 +222,7 @@ def _reached(situation: Situation, one: Director) -> Iterator[Finding]:
             yield Finding(
                 "critical" if None in masters or one.name in masters else "warning",
                 "stale",
-                f"The {what} on {one.name} is not known: what its exporter says is old, or missing.",
+                f"The {what} on {one.name} is not known: its metrics are stale or missing.",
                 f"Look at the unit {unit} on {one.name}.",
                 [one.name],
                 [{"node": one.name, "unit": unit}],
@@ -237,8 +241,8 @@ def _no_exporter(job: str, node: str, error: str, unit: str) -> Finding:
     return Finding(
         "warning",
         "exporter_down",
-        f"{node}: the {job} exporter gives no figures: {error or 'it says that what it watches is down'}.",
-        f"{node} itself lives. Look at the unit {unit} there.",
+        f"{node}: the {job} exporter returns no metrics: {error or 'it or its daemon is down'}.",
+        f"{node} itself is up. Check the unit {unit} there.",
         [node],
         [_silent(node) if job == "node" else {"node": node, "job": job}],
     )
@@ -263,7 +267,7 @@ def _tables(situation: Situation) -> Iterator[Finding]:
             yield Finding(
                 "warning",
                 "undeclared",
-                f"{one.name} has {len(odd)} in its table that nobody declared: {_some(odd)}.",
+                f"{one.name} has undeclared entries in its IPVS table ({len(odd)}): {_some(odd)}.",
                 "Declare it in the inventory, or remove it with site.yml.",
                 [one.name],
             )
@@ -291,8 +295,8 @@ def _service(service: Service, word: Director) -> Iterator[Finding]:
             "critical",
             "all_down",
             f"{service.name} has no server with any weight: "
-            + (f"{service.sorry_server} says sorry." if service.sorry_server else "nobody serves it."),
-            "Mend or restore one of its servers.",
+            + (f"sorry server {service.sorry_server} answers." if service.sorry_server else "clients get no answer."),
+            "Fix or restore one of its servers.",
             [server.name for server in service.servers],
             [{"service": service.name}],
         )
@@ -301,7 +305,7 @@ def _service(service: Service, word: Director) -> Iterator[Finding]:
             "critical",
             "below_quorum",
             f"{service.name} has less weight than its quorum of {service.quorum}.",
-            "Mend or restore more of its servers.",
+            "Fix or restore more of its servers.",
             [server.name for server in service.servers],
             [{"service": service.name}],
         )
@@ -311,7 +315,7 @@ def _service(service: Service, word: Director) -> Iterator[Finding]:
             "warning",
             "last_server",
             f"{name} is the last server of {service.name}.",
-            "Mend or restore another before anything happens to it.",
+            "Fix or restore another before anything happens to it.",
             [name],
             [{"service": service.name}],
         )
@@ -365,32 +369,53 @@ def _shares(situation: Situation) -> Iterator[Finding]:
                 "critical",
                 "storage_gone",
                 f"{share.path} is not mounted on {', '.join(without)}.",
-                f"Look at {share.server}, which has it, and at the unit ha-web-storage on those nodes.",
+                f"Check its server {share.server}, and the unit ha-web-storage on those nodes.",
                 without,
                 [{"node": name, "path": share.path} for name in without],
             )
 
 
-def _web(situation: Situation) -> Iterator[Finding]:
-    for node in situation.state["web"]:
-        yield from _node(situation, node["name"], "web", "warning")
-        if node["reach"] == "ok":
-            for exporter, word in node["exporters"].items():
-                if word == "down":
-                    yield _no_exporter(exporter, node["name"], "", f"of {exporter} or its exporter")
-
-
-def _storage(situation: Situation) -> Iterator[Finding]:
-    for node in situation.state["storage"]:
-        yield from _node(situation, node["name"], "storage", "critical")
-
-
-def _other_hosts(situation: Situation) -> Iterator[Finding]:
+def _hosts(situation: Situation) -> Iterator[Finding]:
+    """Find nodes that do not answer. Directors have findings of their own."""
+    tiers = [tier.name for tier in situation.configuration.plain_tiers() if tier.name not in _REDUNDANT]
     for node in situation.configuration.nodes:
-        if node.groups == ("monitor",):
-            yield from _node(situation, node.name, "monitor", "warning")
-        elif node.groups == ("servers",):
-            yield from _node(situation, node.name, "host", "warning")
+        if "web" in node.groups:
+            yield from _node(situation, node.name, "web", "warning")
+        # One finding for all of its other tiers, named after the innermost.
+        if needed := [name for name in tiers if name in node.groups]:
+            yield from _node(situation, node.name, needed[-1], "critical")
+        elif node.groups and set(node.groups) <= set(_REDUNDANT):
+            yield from _node(situation, node.name, _REDUNDANT[node.groups[0]], "warning")
+
+
+def _daemons(situation: Situation) -> Iterator[Finding]:
+    """Find stopped units and silent exporters on nodes that answer."""
+    for node in situation.configuration.nodes:
+        if reach(situation.seen(node.name)) != "ok":
+            continue
+        reported = {pattern for tier in node.groups for pattern in _WATCHED.get(tier, ())}
+        for tier in (one for one in situation.configuration.tiers if one.name in node.groups):
+            inactive = [one for one in units(tier, node.name, situation.scrapes) if one.state != "running"]
+            for unit in inactive:
+                if unit.state == "stopped" and unit.pattern not in reported:
+                    reported.add(unit.pattern)
+                    yield _stopped(node.name, unit.name)
+            # An exporter may be silent because its daemon is stopped, or still starting.
+            if all(unit.pattern in _WATCHED.get(tier.name, ()) for unit in inactive):
+                for name, word in exporters(tier, node.name, situation.scrapes).items():
+                    if word == "down":
+                        yield _no_exporter(name, node.name, "", f"of {name} or its exporter")
+
+
+def _stopped(node: str, unit: str) -> Finding:
+    return Finding(
+        "critical",
+        "unit_down",
+        f"{unit} is not running on {node}.",
+        f"Start it on {node}: systemctl start {unit}. journalctl -u {unit} shows why it stopped.",
+        [node],
+        [{"node": node, "unit": unit}],
+    )
 
 
 def _node(situation: Situation, name: str, kind: str, level: str) -> Iterator[Finding]:
@@ -401,7 +426,7 @@ def _node(situation: Situation, name: str, kind: str, level: str) -> Iterator[Fi
             level,
             f"{kind}_down",
             f"{name} does not answer: {why}.",
-            f"Start {name}, or mend its network.",
+            f"Start {name}, or fix its network.",
             [name],
             [_silent(name)],
         )
@@ -410,7 +435,7 @@ def _node(situation: Situation, name: str, kind: str, level: str) -> Iterator[Fi
             "warning",
             f"{kind}_unknown",
             f"The state of {name} is not known: {why}.",
-            f"Look whether {name} runs, and the unit prometheus-node-exporter on it.",
+            f"Check that {name} runs, and the unit prometheus-node-exporter on it.",
             [name],
             [_silent(name)],
         )
@@ -457,7 +482,7 @@ def _disks(node: str, figures: Figures) -> Iterator[Finding]:
                 "warning",
                 "disk_full",
                 f"The disk of {node} is full: less than {_FULL:.0%} of {mount} is left.",
-                f"Free some room on {node}: du -x {mount} | sort -n | tail shows what takes it.",
+                f"Free some space on {node}: du -x {mount} | sort -n | tail shows what takes it.",
                 [node],
                 [{"node": node, "path": mount}],
             )
@@ -468,12 +493,12 @@ def _certificates(node: str, figures: Figures, now: float) -> Iterator[Finding]:
     for (path,), end in figures.by("ha_web_certificate_expiry_timestamp_seconds", "path").items():
         days, about = math.ceil((end - now) / 86400), {"node": node, "path": path}
         if days <= 0:
-            text = f"The certificate {path} on {node} has ended: browsers refuse it."
+            text = f"The certificate {path} on {node} has expired: browsers refuse it."
             # The warning goes on: its end would be told as good news.
             alerts = [about, {**about, "code": "certificate_ends"}]
             yield Finding("critical", "certificate_ended", text, remedy, [node], alerts)
         elif days <= _RENEW_DAYS:
-            text = f"The certificate {path} on {node} ends within {days} day{'s' * (days > 1)}."
+            text = f"The certificate {path} on {node} expires within {days} day{'s' * (days > 1)}."
             yield Finding("warning", "certificate_ends", text, remedy, [node], [about])
 
 

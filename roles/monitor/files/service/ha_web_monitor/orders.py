@@ -187,7 +187,7 @@ def _refuse_the_last(configuration: Configuration, place: Place) -> None:
     try:
         table = look(configuration, here)
     except TransportError as error:
-        raise RefusalError(f"{here} does not know its table ({error}). Mend its node exporter, or set force.") from None
+        raise RefusalError(f"{here} does not know its table ({error}). Fix its node exporter, or set force.") from None
     if table.table is None:
         raise RefusalError(f"{here} does not know its table. Start ha-web-ipvs-reader there, or set force.")
     for endpoint in service.endpoints:

@@ -15,14 +15,15 @@ from urllib.parse import urlencode, urlsplit
 
 from .configuration import Configuration, Node
 from .figures import Figures, Reader
-from .state import EXPORTERS, state
+from .state import state
 from .transport import TransportError, request
-from .view import KEPT, NODE_PERIOD, WEB_PERIOD, Sample, Scrapes, Seen
+from .view import KEPT, NODE_PERIOD, TIER_PERIOD, Sample, Scrapes, Seen
 
 LOOKED = 30.0  # seconds for which a look counts
 STALE = 6.0  # seconds after which nothing is better than the last state
 _ASKERS = 64
 _PATIENCE = 3.0  # seconds for an answer, where no page waits
+_PATHS = {"opcache": "/opcache"}
 _NODE = "/metrics?" + urlencode({"collect[]": ("textfile", "loadavg", "time", "filesystem")}, doseq=True)
 
 
@@ -42,16 +43,15 @@ def targets(configuration: Configuration) -> list[Target]:
     """Return all of them."""
     ports = configuration.ports
     found = {node.name: node_target(configuration, node) for node in (*configuration.directors, *configuration.nodes)}
-    paths = {"nginx": "/metrics", "apache": "/metrics", "opcache": "/opcache"}
-    web = [
-        Target(node.name, name, node.address, ports[name], paths[name], WEB_PERIOD)
-        for node in configuration.group("web")
-        for name in EXPORTERS
-        if name in ports
-    ]
+    others = {
+        (node.name, name): Target(node.name, name, node.address, ports[name], _PATHS.get(name, "/metrics"), TIER_PERIOD)
+        for tier in configuration.tiers
+        for node in configuration.group(tier.name)
+        for name in tier.exporters
+    }
     own = urlsplit(configuration.prometheus)
-    prometheus = Target("", "prometheus", own.hostname or "", own.port or 9090, "/-/ready", WEB_PERIOD)
-    return [*found.values(), *web, prometheus]
+    prometheus = Target("", "prometheus", own.hostname or "", own.port or 9090, "/-/ready", TIER_PERIOD)
+    return [*found.values(), *others.values(), prometheus]
 
 
 def node_target(configuration: Configuration, node: Node) -> Target:
@@ -72,7 +72,7 @@ def fetch(target: Target, reader: Reader) -> Figures:
     try:
         return reader.read(answer.body.decode())
     except ValueError:
-        raise TransportError(f"{where} gives no figures in Prometheus' format", refused=True) from None
+        raise TransportError(f"{where} returns no metrics in Prometheus' format", refused=True) from None
 
 
 class Record:
@@ -189,7 +189,7 @@ class Scraper:
 
     def _run(self) -> None:
         records = [Record(target) for target in targets(self._configuration)]
-        due = dict.fromkeys((NODE_PERIOD, WEB_PERIOD), time.monotonic())
+        due = dict.fromkeys((NODE_PERIOD, TIER_PERIOD), time.monotonic())
         try:
             with ThreadPoolExecutor(min(_ASKERS, len(records)), "asker") as askers:
                 while self._is_wanted():

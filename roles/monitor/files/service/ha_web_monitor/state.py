@@ -5,34 +5,27 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
 from . import pool
-from .configuration import Configuration, Node, Service
+from .configuration import Configuration, Node, Service, Tier
 from .figures import Figures
 from .findings import Situation, findings, verdict
 from .view import (
+    MOUNT_LIMIT,
     NODE_PERIOD,
     NOTHING,
-    STORAGE_LIMIT,
-    WEB_PERIOD,
+    TIER_PERIOD,
     Director,
     Scrapes,
     Seen,
     directors,
+    exporters,
     latest,
     per_second,
     reach,
+    units,
 )
-
-EXPORTERS = ("nginx", "apache", "opcache")
-
-
-class _Web(NamedTuple):
-    """A web node's exporters."""
-
-    node: Seen
-    by_name: dict[str, Seen]
 
 
 def state(configuration: Configuration, scrapes: Scrapes, now: float) -> dict[str, Any]:
@@ -52,15 +45,22 @@ def situation(configuration: Configuration, scrapes: Scrapes, now: float) -> Sit
     found = directors(configuration, scrapes)
     masters = {pool.master_of(router.name, found) for router in configuration.routers}
     tables = pool.compared(found, masters.pop() if len(masters) == 1 else None)
+    plain = configuration.plain_tiers()
+    [web] = (tier for tier in configuration.tiers if tier.name == "web")
     answer: dict[str, Any] = {
+        # The nodes of every tier are under its name.
+        **{
+            tier.name: [_node(configuration, tier, node, scrapes) for node in configuration.group(tier.name)]
+            for tier in plain
+        },
+        "tiers": [{"name": tier.name, "title": tier.title} for tier in plain],
         "at": now,
         "node": configuration.node,
         "version": configuration.version,
         "directors": [_director(configuration, one, tables[one.name]) for one in found],
         "services": [_service(configuration, one, found) for one in configuration.services],
-        "web": [_web(configuration, node, scrapes) for node in configuration.group("web")],
-        "storage": [_storage(configuration, node, scrapes) for node in configuration.group("storage")],
-        "prometheus": "ok" if reach(scrapes.get(("", "prometheus"), NOTHING), WEB_PERIOD) == "ok" else "down",
+        "web": [_web(configuration, web, node, scrapes) for node in configuration.group("web")],
+        "prometheus": "ok" if reach(scrapes.get(("", "prometheus"), NOTHING), TIER_PERIOD) == "ok" else "down",
     }
     return Situation(configuration, scrapes, found, answer)
 
@@ -127,7 +127,8 @@ def _service(configuration: Configuration, service: Service, found: Sequence[Dir
     }
 
 
-def _node(node: Node, seen: Seen) -> dict[str, Any]:
+def _node(configuration: Configuration, tier: Tier, node: Node, scrapes: Scrapes) -> dict[str, Any]:
+    seen = scrapes.get((node.name, "node"), NOTHING)
     return {
         "name": node.name,
         "address": node.address,
@@ -135,19 +136,22 @@ def _node(node: Node, seen: Seen) -> dict[str, Any]:
         "age": _round(seen.samples[0].age if seen.samples else None, 1),
         "error": seen.error,
         "load": latest(seen).one("node_load1"),
+        "units": {one.name: one.state for one in units(tier, node.name, scrapes)},
+        "exporters": exporters(tier, node.name, scrapes),
+        "shares": [share.path for share in configuration.shares if share.server == node.name],
     }
 
 
-def _web(configuration: Configuration, node: Node, scrapes: Scrapes) -> dict[str, Any]:
-    by_name = {name: scrapes.get((node.name, name), NOTHING) for name in EXPORTERS if name in configuration.ports}
+def _web(configuration: Configuration, tier: Tier, node: Node, scrapes: Scrapes) -> dict[str, Any]:
+    by_name = {name: scrapes.get((node.name, name), NOTHING) for name in tier.exporters}
     node_seen = scrapes.get((node.name, "node"), NOTHING)
-    figures = {name: latest(seen, WEB_PERIOD) for name, seen in by_name.items()}
+    figures = {name: latest(seen, TIER_PERIOD) for name, seen in by_name.items()}
     nginx, apache = figures.get("nginx", Figures()), figures.get("apache", Figures())
     requests = _requests(by_name, "nginx", "nginx_http_requests_total")
     if requests is None:
         requests = _requests(by_name, "apache", "apache_accesses_total")
     return {
-        **_node(node, node_seen),
+        **_node(configuration, tier, node, scrapes),
         "requests_per_second": _round(requests, 2),
         "connections": nginx.one("nginx_connections_active"),
         "workers_busy": apache.one("apache_workers", state="busy"),
@@ -157,25 +161,16 @@ def _web(configuration: Configuration, node: Node, scrapes: Scrapes) -> dict[str
             {"application": application, "release": release}
             for application, release in latest(node_seen).by("ha_web_release_info", "application", "release")
         ],
-        "exporters": {name: _exporter(seen, figures[name], f"{name}_up") for name, seen in by_name.items()},
         "storage": [{"path": share.path, "state": _mounted(node_seen, share.path)} for share in configuration.shares],
     }
 
 
 def _requests(by_name: dict[str, Seen], exporter: str, name: str) -> float | None:
     seen = by_name.get(exporter, NOTHING)
-    if reach(seen, WEB_PERIOD) != "ok" or len(seen.samples) < 2:
+    if reach(seen, TIER_PERIOD) != "ok" or len(seen.samples) < 2:
         return None
     new, old = seen.samples[0], seen.samples[1]
     return per_second(new.figures.one(name), old.figures.one(name), old.age - new.age)
-
-
-def _exporter(seen: Seen, figures: Figures, up: str) -> str:
-    """Return of an exporter whether it speaks, and whether what it speaks of does."""
-    known = reach(seen, WEB_PERIOD)
-    if seen.refused and seen.failures >= 3 and known != "ok":
-        return "down"
-    return "down" if known == "ok" and figures.one(up) == 0 else known
 
 
 def _opcache(figures: Figures) -> dict[str, Any] | None:
@@ -197,14 +192,9 @@ def _mounted(seen: Seen, path: str) -> str:
     figures = latest(seen)
     written, now = figures.one("ha_web_storage_timestamp_seconds"), figures.one("node_time_seconds")
     mounted = figures.one("ha_web_storage_mounted", path=path)
-    if written is None or now is None or mounted is None or abs(now - written) > STORAGE_LIMIT:
+    if written is None or now is None or mounted is None or abs(now - written) > MOUNT_LIMIT:
         return "unknown"
     return "ok" if mounted else "gone"
-
-
-def _storage(configuration: Configuration, node: Node, scrapes: Scrapes) -> dict[str, Any]:
-    shares = [share.path for share in configuration.shares if share.server == node.name]
-    return {**_node(node, scrapes.get((node.name, "node"), NOTHING)), "shares": shares}
 
 
 def _round(value: float | None, digits: int) -> float | None:

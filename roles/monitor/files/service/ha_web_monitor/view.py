@@ -13,11 +13,11 @@ from dataclasses import dataclass, replace
 from statistics import median
 from typing import NamedTuple
 
-from .configuration import Configuration, Node, Router
+from .configuration import Configuration, Node, Router, Tier
 from .figures import Figures
 
-NODE_PERIOD, WEB_PERIOD = 2.0, 5.0  # seconds between scrapes
-NOTIFY_LIMIT, IPVS_LIMIT, STORAGE_LIMIT = 15.0, 10.0, 60.0  # seconds until a file is stale
+NODE_PERIOD, TIER_PERIOD = 2.0, 5.0  # seconds between scrapes of node exporters, and of all others
+NOTIFY_LIMIT, IPVS_LIMIT, MOUNT_LIMIT = 15.0, 10.0, 60.0  # seconds until a file is stale
 SETTLED = 5.0  # seconds that two directors may take to do the same
 KEPT = SETTLED + 2 * NODE_PERIOD  # seconds of samples that this needs
 _HANDOVER = 0.5  # seconds in which addresses follow a change of state
@@ -60,6 +60,32 @@ def reach(seen: Seen, period: float = NODE_PERIOD) -> str:
 def latest(seen: Seen, period: float = NODE_PERIOD) -> Figures:
     """Return the newest figures; none where they are too old."""
     return seen.samples[0].figures if reach(seen, period) == "ok" else Figures()
+
+
+class Unit(NamedTuple):
+    """A systemd unit that a tier needs."""
+
+    pattern: str
+    name: str
+    state: str  # "running", "starting" or "stopped"
+
+
+def units(tier: Tier, node: str, scrapes: Scrapes) -> list[Unit]:
+    """Return the tier's units as a node reports them. It leaves out those that it does not use."""
+    reported = latest(scrapes.get((node, "node"), NOTHING)).by("ha_web_unit_state", "pattern", "unit", "state")
+    return [Unit(*labels) for labels in reported if labels[0] in tier.units]
+
+
+def exporters(tier: Tier, node: str, scrapes: Scrapes) -> dict[str, str]:
+    """Return whether each exporter of the tier answers on a node, and the daemon behind it."""
+    return {name: _exporter(scrapes.get((node, name), NOTHING), f"{name}_up") for name in tier.exporters}
+
+
+def _exporter(seen: Seen, up: str) -> str:
+    known = reach(seen, TIER_PERIOD)
+    if seen.refused and seen.failures >= 3 and known != "ok":
+        return "down"
+    return "down" if latest(seen, TIER_PERIOD).one(up) == 0 else known
 
 
 def clock_errors(nodes: Mapping[str, Seen], now: float) -> dict[str, float]:

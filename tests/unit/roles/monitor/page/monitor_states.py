@@ -78,6 +78,8 @@ def _web(name: str, number: int) -> State:
             "scripts": 90,
         },
         "releases": [{"application": "blog", "release": "wordpress-6.8-3fa9c2d1"}],
+        "units": {"nginx": "running"},
+        "shares": [],
         "exporters": {"nginx": "ok", "apache": "ok", "opcache": "ok"},
         "storage": [{"path": "/srv/shared", "state": "ok"}],
     }
@@ -113,6 +115,8 @@ def healthy(role: str = "operator") -> State:
             }
         ],
         "web": [_web(name, number) for number, name in enumerate(SERVERS)],
+        "tiers": [{"name": "storage", "title": "Storage"}, {"name": "monitor", "title": "Monitor"}],
+        "monitor": [],
         "storage": [
             {
                 "name": "store1",
@@ -121,6 +125,8 @@ def healthy(role: str = "operator") -> State:
                 "age": 0.9,
                 "error": "",
                 "load": 0.05,
+                "units": {"nfs-server": "running"},
+                "exporters": {},
                 "shares": ["/srv/shared"],
             }
         ],
@@ -210,6 +216,19 @@ def mixed() -> State:
             "remedy": "Look at its web server: systemctl status nginx",
             "nodes": ["web5"],
         }
+    ]
+    return state
+
+
+def another_tier() -> State:
+    """A tier that the page has never heard of, with a node that is well, a stopped unit and a node that is gone."""
+    state = healthy()
+    node = {**state["storage"][0], "shares": [], "units": {"broker": "running"}, "exporters": {"broker": "ok"}}
+    state["tiers"].append({"name": "queue", "title": "Message queues"})
+    state["queue"] = [
+        {**node, "name": "mq1"},
+        {**node, "name": "mq2", "units": {"broker": "stopped"}},
+        {**node, "name": "mq3", "reach": "down", "age": None, "units": {}, "exporters": {"broker": "down"}},
     ]
     return state
 

@@ -61,6 +61,21 @@ def test_the_picture_has_the_flow(look: Look, monitor: Monitor) -> None:
     assert "is-master" in node(page, "director lvs2")
 
 
+@pytest.mark.parametrize("width", [1280, 360])
+def test_any_tier_has_a_section_and_is_in_the_picture(look: Look, monitor: Monitor, width: int) -> None:
+    monitor.state = states.another_tier()
+    page = look(width=width)
+    section = page.get_by_role("region", name="Message queues")
+    expect(section.locator("h3")).to_have_text(["mq1", "mq2", "mq3"])
+    expect(section.locator("[data-key='mq2']")).to_contain_text("broker stopped")
+    expect(section).not_to_contain_text("Shares")
+    expect(page.get_by_role("region", name="Storage")).to_contain_text("/srv/shared")
+    expect(page.get_by_role("region", name="Monitor")).to_have_count(0)
+    for name, state in {"mq1": "ok", "mq2": "stopped", "mq3": "down"}.items():
+        assert f"is-{state}" in node(page, f"queue {name}")
+    assert page.evaluate("document.documentElement.scrollWidth") <= width
+
+
 def test_no_flow_moves_where_motion_is_unwanted(look: Look) -> None:
     moves = "[...document.querySelectorAll('.pulse')].map((one) => getComputedStyle(one).animationName)"
     assert set(look(reduced_motion="no-preference").evaluate(moves)) == {"flow"}

@@ -45,6 +45,7 @@ ALERTS = {
     "exporter of the master dead": [f"NodeDown critical {LVS1}"],
     "web node dead": [f"NodeDown critical {WEB1}"],
     "storage silent": [f"NodeDown critical {STORE1}"],
+    "unit stopped": [f"UnitDown critical {STORE1} unit=nfs-server"],
     "nginx exporter dead": ["ExporterDown warning node=web1 job=nginx instance=10.0.0.21:9113"],
     "/var/log full": [f"DiskFull warning {WEB1} path=/var/log"],
     "read-only": [f"ReadOnly critical {WEB1} path=/var"],

@@ -22,8 +22,10 @@ NODES = [
     {"name": "lvs1", "groups": ["directors"], "address": "10.0.0.11"},
     {"name": "web1", "groups": ["web"], "address": "10.0.0.21"},
     {"name": "web6", "groups": ["web", "storage"], "address": "fd00::21"},
+    {"name": "mq1", "groups": ["queue"], "address": "10.0.0.41"},
 ]
-PORTS = {"node": 9100, "nginx": 9113, "apache": 9117, "opcache": 9145}
+TIERS = [{"name": "web", "exporters": ["nginx", "apache", "opcache"]}, {"name": "queue", "exporters": ["broker"]}]
+PORTS = {"node": 9100, "nginx": 9113, "apache": 9117, "opcache": 9145, "broker": 9419}
 
 
 def run(*arguments: str | Path) -> None:
@@ -38,6 +40,7 @@ def rendered(**variables: Any) -> str:
     known = {
         "ansible_managed": "managed",
         "__monitor_nodes": NODES,
+        "__monitor_tiers": TIERS,
         "__monitor_ports": PORTS,
         "__monitor_port": 9443,
         "inventory_hostname": "lvs1",
@@ -61,7 +64,8 @@ def test_what_is_scraped() -> None:
     targets = {name: [one["targets"][0] for one in job["static_configs"]] for name, job in jobs.items()}
     assert targets == {
         "findings": ["127.0.0.1:9443"],
-        "node": ["10.0.0.11:9100", "10.0.0.21:9100", "[fd00::21]:9100"],
+        "node": ["10.0.0.11:9100", "10.0.0.21:9100", "[fd00::21]:9100", "10.0.0.41:9100"],
+        "broker": ["10.0.0.41:9419"],
         "nginx": ["10.0.0.21:9113", "[fd00::21]:9113"],
         "apache": ["10.0.0.21:9117", "[fd00::21]:9117"],
         "opcache": ["10.0.0.21:9145", "[fd00::21]:9145"],
@@ -74,6 +78,7 @@ def test_what_is_scraped() -> None:
         "nginx": "10s",
         "apache": "10s",
         "opcache": "10s",
+        "broker": "10s",
     }
 
 

@@ -7,10 +7,11 @@ from __future__ import annotations
 import copy
 import json
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.tiers import TIERS
 from ha_web_monitor.configuration import Configuration, load
 from ha_web_monitor.figures import Reader
 from ha_web_monitor.view import Sample, Seen
@@ -40,6 +41,7 @@ def data(folder: Path) -> dict[str, Any]:
             {"name": "web2", "groups": ["web"], "address": "10.0.0.22"},
             {"name": "store1", "groups": ["storage"], "address": "10.0.0.31"},
         ],
+        "tiers": [{**asdict(tier), "exporters": list(tier.exporters)} for tier in TIERS.values()],
         "monitors": ["lvs1", "lvs2"],
         "routers": [
             {
@@ -185,6 +187,10 @@ REFUSING = Seen((), "it refuses connections", True, 9, 18.0)
 def seen(*texts: str, ages: Iterable[float] = (0.5, 2.5, 4.5, 6.5)) -> Seen:
     """An exporter that answers; the newest text first, the last one ever before."""
     return Seen(tuple(Sample(age, Reader().read(texts[min(index, len(texts) - 1)])) for index, age in enumerate(ages)))
+
+
+def unit(name: str, state: str, pattern: str = "") -> str:
+    return f'ha_web_unit_state{{pattern="{pattern or name}",unit="{name}",state="{state}"}} 1\n'
 
 
 def well() -> dict[tuple[str, str], Seen]:

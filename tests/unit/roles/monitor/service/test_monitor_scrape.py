@@ -83,7 +83,7 @@ def test_a_port_on_which_nobody_listens() -> None:
 
 
 def test_an_exporter_that_says_nothing_of_use() -> None:
-    for answer, words in (((500, ""), "answers 500"), ((200, "ha_web_x{ 1\n"), "gives no figures")):
+    for answer, words in (((500, ""), "answers 500"), ((200, "ha_web_x{ 1\n"), "returns no metrics")):
         port = free_port()
         with serving(HERE, port, lambda *_, said=answer: said), pytest.raises(TransportError, match=words):
             scrape.fetch(Target("lvs1", "node", HERE, port, "/metrics", 2.0), Reader())

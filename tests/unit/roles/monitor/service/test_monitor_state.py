@@ -31,6 +31,7 @@ from unit.roles.monitor.service.cluster import (
     data,
     directors,
     seen,
+    unit,
     well,
 )
 
@@ -153,6 +154,23 @@ FOUND: dict[str, tuple[Changes, list[str]]] = {
     "storage gone": ({("web2", "node"): seen(WEB.replace("} 1", "} 0"))}, ["c storage_gone"]),
     "storage dead": ({("store1", "node"): DEAD}, ["c storage_down"]),
     "storage silent": ({("store1", "node"): SILENT}, ["w storage_unknown"]),
+    "unit stopped": ({("store1", "node"): seen(unit("nfs-server", "stopped"))}, ["c unit_down"]),
+    "unit starts": ({("store1", "node"): seen(unit("nfs-server", "starting"))}, []),
+    "unit of another tier": (web1(unit("nfs-server", "stopped")), []),
+    "unit stopped, long ago": (
+        {("store1", "node"): seen(unit("nfs-server", "stopped"), ages=(13.0,))},
+        ["w storage_unknown"],
+    ),
+    "nginx stopped": ({**web1(unit("nginx", "stopped")), ("web1", "nginx"): seen("nginx_up 0\n")}, ["w exporter_down"]),
+    "PHP stopped": (
+        {**web1(unit("php8.2-fpm", "stopped", "php*-fpm")), ("web1", "opcache"): REFUSING},
+        ["w exporter_down"],
+    ),
+    "apache back before its node says so": (web1(unit("apache2", "stopped")), []),
+    "keepalived stopped": (
+        directors(MASTER, seen(BACKUP.but(vrrp=0, checkers=0).text() + unit("keepalived", "stopped"))),
+        ["c keepalived_down"],
+    ),
     "no Prometheus": ({("", "prometheus"): REFUSING}, ["w prometheus_down"]),
 }
 
@@ -193,7 +211,7 @@ def test_red_ones_come_first(cluster: Configuration) -> None:
     ("changes", "level", "text"),
     [
         ({}, "ok", "All is well: 1 service, 2 of 2 servers, lvs1 is master."),
-        (directors(SILENT, SILENT), "unknown", "No director tells its state: nothing is known of the cluster."),
+        (directors(SILENT, SILENT), "unknown", "No director reports its state: the state of the cluster is unknown."),
         (directors(DEAD, DEAD), "critical", None),
         (directors(MASTER, SILENT), "warning", None),
         (directors(MASTER, MASTER.but(since=20.0)), "critical", "lvs1 and lvs2 are both master of main. And 1 more."),
@@ -330,7 +348,7 @@ def test_quorum_and_sorry_server(tmp_path: Path) -> None:
     sorry = both(weights={("", "10.0.0.99:8080"): 1}, checks={"web1": 0, "web2": 0})
     made = told(cluster, sorry)
     assert codes(made) == ["c all_down", "c server_down", "c server_down"]
-    assert "10.0.0.99:80 says sorry" in made["verdict"]["text"]
+    assert "sorry server 10.0.0.99:80 answers" in made["verdict"]["text"]
 
 
 def test_one_director(tmp_path: Path) -> None:
@@ -341,7 +359,7 @@ def test_one_director(tmp_path: Path) -> None:
 
 
 def test_an_exporter_that_there_is_not(tmp_path: Path) -> None:
-    cluster = configuration(tmp_path, web_ports={"node": 9100, "apache": 9117})
+    cluster = configuration(tmp_path, tiers=[{"name": "web", "title": "Web", "units": [], "exporters": ["apache"]}])
     web = told(cluster, {("web1", "apache"): seen(APACHE, APACHE.replace("500", "400"), ages=(1.0, 6.0))})["web"][0]
     assert web["exporters"] == {"apache": "ok"}
     assert web["requests_per_second"] == 20.0
