@@ -32,7 +32,7 @@
   tags: [nginx, monitor]
   tasks:
     - name: Read the certificates' expiry dates
-      ansible.builtin.shell:
-        cmd: if systemctl is-active --quiet ha-web-certificates.timer; then systemctl start ha-web-certificates; fi
-      changed_when: false
+      ansible.builtin.import_role:
+        name: lvs.ha_web.exporter
+        tasks_from: refresh_certificates
       when: ha_web_topology.monitor.enabled

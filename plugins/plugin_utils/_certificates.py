@@ -80,6 +80,12 @@ def against(item: str, certificate: str, key: str, names: Sequence[str]) -> list
         return [Problem(item, *error.args)]
 
 
+def pair_and_chain(certificate: str, key: str) -> tuple[str, str]:
+    """Return a valid pair as one text, and its certificates without the key."""
+    text, _found = _joined(certificate, key, (), datetime.now(timezone.utc))
+    return text, "".join(f"{one}\n" for one in _CERTIFICATE.findall(text))
+
+
 def _pair(site: Site, tls: Tls, now: datetime) -> tuple[Pair, list[Problem]]:
     text, found = _joined(tls.certificate, tls.key, site.server_names, now)
     return Pair(site.name, text), [Problem(tls.item, *one) for one in found]

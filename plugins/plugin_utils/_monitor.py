@@ -8,28 +8,32 @@ import hashlib
 import hmac
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
 from typing import Any
 
-from ..module_utils._problems import Problem
+from ansible.module_utils.parsing.convert_bool import boolean
+
+from ..module_utils._problems import Problem, report
 from ..module_utils._track_paths import keepalived_weighs
+from . import _certificates
 from ._fields import Entry, Problems, ip, mappings, quote, quote_name
+from ._inventory import plain
+from ._role import Role
 from ._topology.model import endpoint
 from ._topology.tiers import NODE_EXPORTER
 
 ROLES = ("operator", "viewer")
 USER_KEYS = ("name", "role", "password", "password_hash")
-# Who there is where nobody is declared.
+# The operator if no users are declared.
 FIRST_USER = "admin"
-# Of the ports of a topology, the one that a browser leaves out.
+# Browsers leave this port out of an origin.
 _HTTPS = 443
 _FTP = 21
 _USERS = "monitor_users"
 _EXAMPLE = "{name: anna, role: operator, password: ...}"
-# Of a password.
+# A password's length.
 _LEAST, _MOST = 12, 256
 _USER = re.compile(r"[A-Za-z0-9._@-]{1,64}")
-# What the crypt of every Debian knows and is no burden to break.
+# The strong hashes that every Debian's crypt supports.
 _HASH = re.compile(r"\$(?:5|6|y|2[aby])\$[!-9;-~]{20,}")
 _DNS_NAME = re.compile(r"(?=.{1,253}$)(?:[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?\.)*[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?")
 _PAM = re.compile(r"[A-Za-z0-9_-]{1,64}")
@@ -38,15 +42,53 @@ _DURATION = re.compile(r"[1-9][0-9]*[hdwy]")
 _SIZE = re.compile(r"[1-9][0-9]*[MGT]B")
 
 
-@dataclass(frozen=True)
-class User:
-    name: str
-    role: str
+def configure(role: Role, credentials: Mapping[str, str] | None = None) -> dict[str, Any]:
+    """Return the errors and, given the secret and the first user's password or hash, the host's configuration."""
+    errors = monitor_errors(dict(role))
+    if errors or credentials is None:
+        return {"errors": errors}
+    preempt = boolean(role.other("keepalived")["preempt"], strict=False)
+    values = {**role, "preempt": preempt, "version": role.variable("__monitor_version")}
+    made = monitor_configuration(role.topology, role.topology["groups"], role.host, values)
+    first = {"name": FIRST_USER, "password": credentials["password"], "password_hash": credentials["hash"]}
+    users = role["users"] or [first]
+    return {
+        "errors": "",
+        **made,
+        "passwords": {one["name"]: one["password"] for one in users if one.get("password")},
+        "hashes": {one["name"]: one["password_hash"] for one in users if one.get("password_hash")},
+        "tls_files": _tls_files(role["certificate"], role["key"]) if role["certificate"] else [],
+        # To listen on VIPs that another director holds.
+        "sysctl": {f"net.ipv{6 if ':' in vip else 4}.ip_nonlocal_bind": 1 for vip in made["addresses"][1:]},
+    }
 
 
-def users(value: Any) -> list[User]:
-    """Return who is declared, or else the first user; nothing may be wrong any more."""
-    return [User(one["name"], one["role"]) for one in value or [{"name": FIRST_USER, "role": ROLES[0]}]]
+def _tls_files(certificate: str, key: str) -> list[dict[str, str]]:
+    """The key's file holds both, so that the key is never used with another certificate."""
+    pair, chain = _certificates.pair_and_chain(certificate, key)
+    return [{"file": "key.pem", "content": pair}, {"file": "certificate.pem", "content": chain}]
+
+
+def monitor_errors(values: Mapping[str, Any]) -> str:
+    """Return a report of what is wrong with the role's variables; empty if nothing is."""
+    known = plain(values)
+    found = problems(known)
+    if known.get("certificate") and known.get("key"):
+        names = known.get("names") or ()
+        found += _certificates.against("monitor_certificate", known["certificate"], known["key"], names)
+    return report(found, "the settings of the monitor", "nothing was changed") if found else ""
+
+
+def monitor_configuration(
+    topology: Mapping[str, Any], groups: Mapping[str, Sequence[str]], node: str, values: Mapping[str, Any]
+) -> dict[str, Any]:
+    """Return the service's configuration, and the addresses and names of its nginx."""
+    known, settings, name = plain(topology), plain(values), str(node)
+    return {
+        "service": configuration(known, plain(groups), name, settings),
+        "addresses": addresses(known, name),
+        "hosts": hosts(known, name, settings["names"]),
+    }
 
 
 def problems(values: Mapping[str, Any]) -> list[Problem]:
@@ -58,13 +100,15 @@ def problems(values: Mapping[str, Any]) -> list[Problem]:
     pam = str(values.get("pam_service") or "")
     if pam and not _PAM.fullmatch(pam):
         found.add(
-            "monitor_pam_service", f"{quote(pam)} is no name of a file in /etc/pam.d.", "Write it: ha-web-monitor."
+            "monitor_pam_service",
+            f"{quote(pam)} is not a file name in /etc/pam.d.",
+            "Write a name such as ha-web-monitor.",
         )
     names: set[str] = set()
     for item, declared in mappings(found, _USERS, values.get("users"), _EXAMPLE):
         _user(found, item, declared, names, pam)
     if pam and not names:
-        found.add(_USERS, "nobody is declared, and PAM knows no roles.", "Write who may see it: [{name: anna, ...}].")
+        found.add(_USERS, "is empty, and PAM assigns no roles.", "List who may log in: [{name: anna, ...}].")
     for key, pattern, what, example in (
         ("names", _DNS_NAME, "DNS name", "monitor.example.org"),
         ("alertmanagers", _TARGET, "host with a port", "192.0.2.50:9093"),
@@ -75,20 +119,26 @@ def problems(values: Mapping[str, Any]) -> list[Problem]:
             wanted = []
         for number, name in enumerate(wanted):
             if not (isinstance(name, str) and pattern.fullmatch(name)):
-                found.add(f"monitor_{key}[{number}]", f"{quote(name)} is no {what}.", f"Write one: {example}.")
+                found.add(f"monitor_{key}[{number}]", f"{quote(name)} is not a {what}.", f"Write one: {example}.")
     for key, pattern, example in (("retention", _DURATION, "15d"), ("retention_size", _SIZE, "1GB")):
         if not pattern.fullmatch(str(values.get(key))):
-            found.add(f"monitor_{key}", f"{quote(values.get(key))} is nothing Prometheus knows.", f"Write {example}.")
+            found.add(
+                f"monitor_{key}",
+                f"{quote(values.get(key))} is not a value that Prometheus accepts.",
+                f"Write {example}.",
+            )
     if bool(values.get("certificate")) != bool(values.get("key")):
         present, missing = ("certificate", "key") if values.get("certificate") else ("key", "certificate")
-        found.add(f"monitor_{present}", f"there is no monitor_{missing}.", "Give both, or neither for one of its own.")
+        found.add(
+            f"monitor_{present}", f"there is no monitor_{missing}.", "Set both, or neither for a self-signed one."
+        )
     return found.found
 
 
 def _user(found: Problems, item: str, declared: dict[str, Any], names: set[str], pam: str) -> None:
     name = declared.get("name")
     if not isinstance(name, str) or not _USER.fullmatch(name):
-        what = "has a colon, at which the file of users ends a name" if ":" in str(name) else "is no name of a user"
+        what = "contains a colon" if ":" in str(name) else "is not a valid user name"
         found.add(item, f"{quote_name(name)} {what}.", "Use 1 to 64 letters, digits, dots, hyphens, underscores and @.")
     else:
         item = f'{item} "{name}"'
@@ -99,11 +149,11 @@ def _user(found: Problems, item: str, declared: dict[str, Any], names: set[str],
     if "role" in entry:
         entry.choice("role", ROLES, ROLES[0])
     else:
-        entry.problem("no role.", "Say what may be done: role: operator, or role: viewer.")
+        entry.problem("no role.", "Add role: operator or role: viewer.")
     given = [key for key in ("password", "password_hash") if key in entry]
     if pam:
         if given:
-            entry.problem(f"{given[0]} is given, and PAM looks at passwords.", f"Remove {given[0]}.")
+            entry.problem(f"{given[0]} is given, but PAM checks the passwords.", f"Remove {given[0]}.")
     elif not given:
         entry.problem("no password.", "Give password, best from a vault, or password_hash.")
     elif len(given) > 1:
@@ -111,7 +161,7 @@ def _user(found: Problems, item: str, declared: dict[str, Any], names: set[str],
     elif given == ["password"]:
         _password(entry)
     elif not _HASH.fullmatch(str(entry.get("password_hash"))):
-        entry.problem("password_hash is no hash that is worth keeping.", "Make one: openssl passwd -6.")
+        entry.problem("password_hash is not a SHA-2, yescrypt or bcrypt hash.", "Make one: openssl passwd -6.")
 
 
 def _password(entry: Entry) -> None:
@@ -124,9 +174,9 @@ def _password(entry: Entry) -> None:
         entry.problem(f"password has fewer than {_LEAST} characters.", "Choose a longer one.")
 
 
-def peer_secret(secret: str) -> str:
+def monitor_peer_secret(secret: str) -> str:
     """Return what the web servers' opcode cache and the service sign with."""
-    return hmac.new(secret.encode(), b"opcache", hashlib.sha256).hexdigest()
+    return hmac.new(str(secret).encode(), b"opcache", hashlib.sha256).hexdigest()
 
 
 def addresses(topology: Mapping[str, Any], node: str) -> list[str]:
@@ -146,8 +196,9 @@ def url(name: str, port: int) -> str:
     return f"https://{host}" if port == _HTTPS else f"https://{host}:{port}"
 
 
-def urls(topology: Mapping[str, Any]) -> list[str]:
+def monitor_urls(topology: Mapping[str, Any]) -> list[str]:
     """Return where people open the page: at VIPs first, behind which there is always one that serves."""
+    topology = plain(topology)
     monitor, nodes = topology["monitor"], topology["nodes"]
     found = [addresses(topology, name) for name in monitor["hosts"] if name in nodes]
     # IPVS gives all ports above 1023 of its address to a persistent service of FTP.
@@ -162,16 +213,9 @@ def configuration(
     node: str,
     values: Mapping[str, Any],
 ) -> dict[str, Any]:
-    """Return what the service of a node reads.
-
-    Args:
-        topology: the normalised topology.
-        groups: the inventory's groups.
-        node: the host.
-        values: users, names, preempt, and version, that of the collection.
-    """
+    """Return what the service of a node reads. ``values`` has users, names, preempt and the collection's version."""
     monitor, nodes = topology["monitor"], topology["nodes"]
-    declared = users(values["users"])
+    users = values["users"] or [{"name": FIRST_USER, "role": "operator"}]
     directors = [one["name"] for one in topology["directors"]]
     tiers = {one["name"]: one for one in topology["tiers"]}
     return {
@@ -179,8 +223,8 @@ def configuration(
         "page": node in monitor["hosts"],
         "version": values["version"],
         "port": monitor["port"],
-        "operators": [one.name for one in declared if one.role == "operator"],
-        "viewers": [one.name for one in declared if one.role == "viewer"],
+        "operators": [one["name"] for one in users if one["role"] == "operator"],
+        "viewers": [one["name"] for one in users if one["role"] == "viewer"],
         "origins": [url(name, monitor["port"]) for name in hosts(topology, node, values["names"])],
         "directors": [{"name": name, "address": nodes[name]["management_address"]} for name in directors],
         "nodes": [

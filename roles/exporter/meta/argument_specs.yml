@@ -3,20 +3,19 @@
 ---
 argument_specs:
   main:
-    short_description: Figures of a node, at its management address
+    short_description: Publish a node's metrics on its management address
     version_added: 0.3.0
     description:
-      - Runs Prometheus' node exporter on every node, those of nginx and apache on web servers, and on directors what
-        reads keepalived's states and the kernel's IPVS table. Web servers tell of their opcode cache, too, where
-        OPcache serves.
-      - What is told is for the hosts of the Graphic Monitor and the directors alone, see the role
+      - Runs Prometheus' node exporter on every node, the nginx and Apache exporters on web servers, and readers of
+        keepalived's state and the IPVS table on directors. Web servers with OPcache also publish its metrics.
+      - The metrics are meant for the hosts of the Graphic Monitor and the directors only, see the role
         P(lvs.ha_web.firewall#role).
-      - With C(ha_web_monitor=false) of the inventory there is nothing of it, and what there was is taken away.
+      - With C(ha_web_monitor=false) in the inventory, the role removes the exporters.
     options:
       exporter_collectors:
         description:
-          - What the node exporter tells of. C(filesystem), C(loadavg), C(netdev), C(textfile) and C(time) are always
-            there, and C(ipvs) on directors, as the Graphic Monitor asks for them.
+          - The node exporter's collectors. C(filesystem), C(loadavg), C(netdev), C(textfile) and C(time) are always
+            enabled, and C(ipvs) on directors, because the Graphic Monitor needs them.
         type: list
         elements: str
         default:
@@ -35,18 +34,18 @@ argument_specs:
           - vmstat
       exporter_peer_secret:
         description:
-          - With it the Graphic Monitor signs what it has a web server do with its opcode cache, at least 32 hexadecimal
-            digits, the same on all web servers. The role of the Graphic Monitor gives it.
-          - Without it a web server only tells.
+          - The secret that signs the Graphic Monitor's requests to clear the opcode cache. At least 32 hexadecimal
+            digits, the same on all web servers. The role P(lvs.ha_web.monitor#role) sets it.
+          - Without it, a web server only publishes metrics.
         type: str
         default: ""
   audit:
-    short_description: Say what a host has of the role
+    short_description: Audit the exporters
     version_added: 0.3.0
     description: For the playbook C(lvs.ha_web.audit).
     options: {}
   uninstall:
-    short_description: Leave the node as it was found
+    short_description: Uninstall the exporters
     version_added: 0.3.0
-    description: Exporters and readers go, with their packages and users.
+    description: Removes exporters and readers, with their packages and users.
     options: {}

@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Look at the host
-  ansible.builtin.import_tasks: look.yml
+- name: Prepare the exporters' configuration
+  ansible.builtin.import_tasks: preflight.yml
+  when: __exporter_enabled
 
-- name: Hold the host against the role's steps
+- name: Audit the exporters
   lvs.ha_web.ensure:
     steps: "{{ __exporter_steps if __exporter_enabled else [] }}"
     audit: {}

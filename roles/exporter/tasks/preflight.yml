@@ -1,18 +1,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Stop on a host that is no part of the cluster
+- name: Compute the exporters' configuration
+  ansible.builtin.set_fact:
+    __exporter: "{{ lookup('lvs.ha_web.role', 'exporter', release=ansible_facts['distribution_major_version']) }}"
+
+- name: Check the exporters' settings
   ansible.builtin.assert:
-    that: inventory_hostname in ha_web_topology.nodes
-    fail_msg: >-
-      {{ inventory_hostname }} is not a node of the cluster. Add it to one of the groups
-      {{ ha_web_topology.tiers | map(attribute='group') | select('in', ha_web_topology.groups) | join(', ') }}.
+    that: not __exporter.errors
+    fail_msg: "{{ __exporter.errors }}"
     quiet: true
 
-- name: Stop where the secret can be guessed
-  ansible.builtin.assert:
-    that: exporter_peer_secret == '' or exporter_peer_secret is match('[0-9a-f]{32,}$')
-    fail_msg: >-
-      exporter_peer_secret of {{ inventory_hostname }} is not 32 or more hexadecimal digits. Make one with
-      openssl rand -hex 32, or leave it to the role of the Graphic Monitor.
-    quiet: true
+# Without nginx there is no folder, without the role eaccelerator no fact.
+- name: Read which opcode cache is in use
+  ansible.builtin.shell:
+    cmd: test -d /etc/nginx/ha-web.d && cat /etc/ansible/facts.d/ha_web_eaccelerator.fact || echo {}
+  register: __exporter_fact
+  changed_when: false
+  check_mode: false
+  when: __exporter_web

@@ -3,13 +3,13 @@
 ---
 __exporter_steps: "{{ __exporter_steps_of_all + (__exporter_steps_of_directors if __exporter_directs else []) }}"
 __exporter_steps_of_all:
-  - apt: {name: "{{ __exporter_daemons | map(attribute='unit') + (['openssl'] if __exporter_certified else []) }}"}
+  - apt: {name: "{{ __exporter.daemons | map(attribute='unit') + (['openssl'] if __exporter_certified else []) }}"}
   - apt: {name: [python3]}
   # They listen at the management address alone.
   - file: {path: "/etc/systemd/system/{item[unit]}.service.d", state: directory}
-    each: "{{ __exporter_daemons }}"
+    each: "{{ __exporter.daemons }}"
   - template: {src: exporter.conf.j2, dest: "/etc/systemd/system/{item[unit]}.service.d/ha-web.conf"}
-    each: "{{ __exporter_daemons }}"
+    each: "{{ __exporter.daemons }}"
     restarts: "{item[unit]}"
   - file: {path: "{{ __exporter_programs }}", state: directory}
     purge: "**"
@@ -30,7 +30,7 @@ __exporter_steps_of_all:
     each: [ha-web-certificates.timer, ha-web-certificates.service]
     restarts: ha-web-certificates.timer
     when: "{{ __exporter_certified }}"
-  # The opcode cache tells, and is emptied, through nginx. Where eAccelerator itself serves, nothing tells of it.
+  # nginx serves the opcode cache's metrics and the requests that clear it. Native eAccelerator has neither.
   - template:
       src: opcache.conf.j2
       dest: /etc/nginx/ha-web.d/exporter.conf
@@ -41,17 +41,17 @@ __exporter_steps_of_all:
     present: "{{ __exporter_cache.provider | default('') == 'compat' and __exporter_cache.admin_path != '' }}"
     when: "{{ __exporter_web }}"
   - systemd_service: {name: "{item[unit]}", state: started, enabled: true}
-    each: "{{ __exporter_daemons }}"
+    each: "{{ __exporter.daemons }}"
   - systemd_service: {name: ha-web-disks, state: started, enabled: true}
   - systemd_service: {name: ha-web-certificates.timer, state: started, enabled: true}
     when: "{{ __exporter_certified }}"
-# What reads keepalived and the kernel.
+# The readers of keepalived's state and of the IPVS table.
 __exporter_steps_of_directors:
   - apt: {name: [iproute2]}
   - group: {name: "{{ __exporter_user }}"}
   - user: {name: "{{ __exporter_user }}", group: "{{ __exporter_user }}"}
   # Readers replace their files there.
-  - file: {path: "{{ __exporter_figures }}", state: directory, group: "{{ __exporter_user }}", mode: "0775"}
+  - file: {path: "{{ __exporter_textfiles }}", state: directory, group: "{{ __exporter_user }}", mode: "0775"}
   - file: {path: "{item}", state: directory}
     each: ["{{ __exporter_shared }}/_ipvs", "{{ __exporter_configuration | dirname }}"]
   - copy: {src: "{item}", dest: "{{ __exporter_programs }}/{item}"}
@@ -73,11 +73,11 @@ __exporter_role:
     - "{{ __exporter_programs }}"
     - "{{ __exporter_configuration | dirname }}"
     - "{{ __exporter_state }}"
-    - "{{ __exporter_figures }}/ha_web_keepalived.prom"
-    - "{{ __exporter_figures }}/ha_web_ipvs.prom"
-    - "{{ __exporter_figures }}/ha_web_certificates.prom"
+    - "{{ __exporter_textfiles }}/ha_web_keepalived.prom"
+    - "{{ __exporter_textfiles }}/ha_web_ipvs.prom"
+    - "{{ __exporter_textfiles }}/ha_web_certificates.prom"
   # Of the packages, which leave them behind.
-  directories: ["{{ __exporter_figures }}"]
+  directories: ["{{ __exporter_textfiles }}"]
   users: [prometheus]
   groups: [prometheus]
 
@@ -86,23 +86,11 @@ __exporter_directs: "{{ 'directors' in group_names }}"
 __exporter_web: "{{ 'web' in group_names }}"
 __exporter_certified: "{{ __exporter_web or __exporter_directs or 'monitor' in group_names }}"
 __exporter_address: "{{ ha_web_topology.nodes[inventory_hostname].management_address }}"
-__exporter_units: "{{ ha_web_topology.tiers | selectattr('name', 'in', ha_web_topology.nodes[inventory_hostname].tiers)
-  | map(attribute='units') | flatten | unique }}"
-__exporter_askers: "{{ ha_web_topology.nodes[inventory_hostname] | lvs.ha_web.exporter_askers }}"
-__exporter_daemons: "{{ __exporter_wishes | lvs.ha_web.exporter_daemons }}"
-__exporter_wishes:
-  address: "{{ __exporter_address }}"
-  groups: "{{ group_names }}"
-  release: "{{ ansible_facts['distribution_major_version'] }}"
-  collectors: "{{ exporter_collectors }}"
-  figures: "{{ __exporter_figures }}"
-  nginx_status: "{{ nginx_status_listen | default('127.0.0.1:8089') }}"
-  apache_status: "{{ apache_status_port | default(8088) }}"
 __exporter_cache: "{{ __exporter_fact.stdout | default('{}') | from_json }}"
 
 __exporter_readers: [ha-web-notify, ha-web-ipvs-reader]
 __exporter_user: ha-web-exporter
-__exporter_figures: /var/lib/prometheus/node-exporter
+__exporter_textfiles: /var/lib/prometheus/node-exporter
 __exporter_programs: /usr/lib/ha-web-exporter
 __exporter_configuration: /etc/ha-web-exporter/director.json
 __exporter_state: /var/lib/ha-web-exporter

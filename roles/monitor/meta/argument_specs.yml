@@ -6,16 +6,15 @@ argument_specs:
     short_description: The Graphic Monitor, a page that shows the whole cluster and manages it
     version_added: 0.3.0
     description:
-      - A page over HTTPS, for who has logged in, with the state of every node and the actions of day two.
-      - It is on the hosts of the group C(monitor), or else on the directors. A director that is none of them runs the
-        service for the others alone, which have things done there by it.
+      - Serves a page over HTTPS on which logged-in users see the state of every node, drain servers and move VIPs.
+      - The page runs on the hosts of the group C(monitor), or else on the directors. Any other director runs only the
+        service, which carries out the page's actions there.
     options:
       monitor_users:
         description:
           - Who may log in, a list of mappings with C(name), C(role), which is C(operator) or C(viewer), and
             C(password) or C(password_hash).
-          - Where nobody is declared there is one operator, C(admin), whose password is made by the first run and shown
-            once.
+          - Without any, the first run creates the operator C(admin) and shows its generated password once.
         type: list
         elements: dict
         default: []
@@ -25,8 +24,8 @@ argument_specs:
         elements: str
         default: []
       monitor_certificate:
-        description: Certificate of the page, with those above it, in PEM or as a path on the controller. Without it
-          each host makes one of its own.
+        description: Certificate of the page, with its chain, in PEM or as a path on the controller. Without it
+          each host creates a self-signed one.
         type: str
         default: ""
       monitor_key:
@@ -35,15 +34,15 @@ argument_specs:
         default: ""
       monitor_pam_service:
         description: A file in C(/etc/pam.d) on the nodes that decides who may log in, in place of passwords of
-          O(monitor_users), which then have roles alone.
+          O(monitor_users), which then only assigns roles.
         type: str
         default: ""
       monitor_retention:
-        description: How long Prometheus keeps what it has measured.
+        description: How long Prometheus keeps metrics.
         type: str
         default: 15d
       monitor_retention_size:
-        description: How much room it may take for that. What is older goes first.
+        description: How much disk space the metrics may take. The oldest are deleted first.
         type: str
         default: 1GB
       monitor_alertmanagers:
@@ -52,15 +51,15 @@ argument_specs:
         elements: str
         default: []
   secret:
-    short_description: Know the secret of the monitor, and what web servers get of it
+    short_description: Load the monitor's secret, and derive that of the web servers
     version_added: 0.3.0
     description:
       - To be run before the role P(lvs.ha_web.exporter#role) is applied to web servers. It contacts the hosts of the
         role C(monitor), also where they are not in the play, and writes nothing.
     options: {}
   uninstall:
-    short_description: Leave a node as the role found it
+    short_description: Uninstall the monitor
     version_added: 0.3.0
     description:
-      - Service, front, page, history, log of actions, users, secret and certificates go.
+      - Removes the service, its nginx, the page, history, action log, users, secret and certificates.
     options: {}

@@ -1,13 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Ask for the certificates to trust
+- name: Prepare the monitor's configuration
+  ansible.builtin.import_tasks: configuration.yml
+
+- name: Read the certificates of the monitor's hosts
   ansible.builtin.import_tasks: peers.yml
 
-- name: Hash the passwords
+- name: Hash the monitor's passwords
   ansible.builtin.import_tasks: hash.yml
 
-- name: Hold the host against the role's steps
+- name: Audit the monitor
   lvs.ha_web.ensure:
     steps: "{{ __monitor_steps.values() | flatten }}"
     audit:

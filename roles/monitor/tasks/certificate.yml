@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Make a certificate where none lasts for another 30 days, or it is for something else
+# It is renewed 30 days before it expires, and when its names change.
+- name: Create or renew the monitor's self-signed certificate
   ansible.builtin.shell:
     cmd: |
       cd {{ __monitor_tls }} && test -s key.pem && test certificate.pem -nt request.conf &&

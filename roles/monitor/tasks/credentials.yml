@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Ask every host of the monitor for the secret, and who may log in
+- name: Read the secret and the users from the monitor's hosts
   ansible.builtin.slurp:
     src: "{{ item.1 }}"
   delegate_to: "{{ item.0 }}"
@@ -10,20 +10,20 @@
     label: "{{ item | join(' ') }}"
   when: inventory_hostname == __monitor_first
   register: __monitor_kept
-  # Before the first run nobody has one.
+  # Before the first run no host has them.
   failed_when: false
   ignore_unreachable: true
   # Without it one host that cannot be reached ends the play for all.
   ignore_errors: true
   no_log: true
 
-- name: Keep what there is, or make it
+- name: Reuse or generate the monitor's credentials
   ansible.builtin.set_fact:
-    __monitor_credentials: "{{ __monitor_kept.results | lvs.ha_web.monitor_credentials }}"
+    __monitor_credentials: "{{ __monitor_stored_or_new }}"
   when: inventory_hostname == __monitor_first
   no_log: true
 
-- name: Know it on all hosts, and what web servers get of it
+- name: Share the monitor's credentials within the run
   ansible.builtin.set_fact:
     __monitor_credentials: "{{ known }}"
     "{{ __monitor_peer_fact }}": "{{ known.secret | lvs.ha_web.monitor_peer_secret }}"

@@ -1,31 +1,32 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Check what the role relies on
+- name: Check the monitor's prerequisites
   ansible.builtin.import_tasks: preflight.yml
 
-- name: Install the monitor, and write what it is known by
+- name: Install the monitor's packages and TLS files
   lvs.ha_web.ensure:
     role: "{{ __monitor_role }}"
     steps: "{{ __monitor_steps.install }}"
 
-- name: Keep the nginx that has just been installed from serving by itself
-  ansible.builtin.include_tasks: other_nginx.yml
+- name: Disable the nginx package's own service
+  ansible.builtin.include_tasks: disable_nginx.yml
   when: "'nginx' not in packages_installed and not ansible_check_mode"
 
-- name: Have a certificate where none is given
+- name: Provide a self-signed certificate
   ansible.builtin.import_tasks: certificate.yml
   when: monitor_certificate | length == 0
 
-- name: Ask the others for theirs
+- name: Read the certificates of the monitor's hosts
   ansible.builtin.import_tasks: peers.yml
 
-- name: Keep them, also for when their hosts are off
+# They stay while a host is off.
+- name: Store the certificates of the monitor's hosts
   lvs.ha_web.ensure:
     role: "{{ __monitor_role }}"
     steps: "{{ __monitor_steps.peers }}"
 
-- name: Have the service trust them
+- name: Assemble the monitor's trusted certificates
   ansible.builtin.assemble:
     src: "{{ __monitor_peers }}"
     dest: "{{ __monitor_folder }}/peers.pem"
@@ -34,38 +35,38 @@
     mode: "0644"
   when: not ansible_check_mode
 
-- name: Stop Prometheus on a host that has lost the page
-  ansible.builtin.include_tasks: no_page.yml
+- name: Stop Prometheus on a host that no longer serves the page
+  ansible.builtin.include_tasks: stop_prometheus.yml
   when: not __monitor_page
 
-- name: Configure and run service, front and Prometheus
+- name: Configure and start the monitor, its nginx and Prometheus
   lvs.ha_web.ensure:
     role: "{{ __monitor_role }}"
     steps: "{{ __monitor_steps.run }}"
 
 # Debian's package restarts only its own unit.
-- name: See whether nginx was upgraded under the front
+- name: Check whether the monitor's nginx runs a replaced binary
   ansible.builtin.shell:
     cmd: readlink /proc/$(systemctl show --property=MainPID --value ha-web-monitor-front)/exe || true
   register: __monitor_front_program
   changed_when: false
   check_mode: false
 
-- name: Have the front run the new one
+- name: Restart the monitor's nginx
   ansible.builtin.systemd_service:
     name: ha-web-monitor-front
     state: restarted
   when: "'(deleted)' in __monitor_front_program.stdout"
 
-- name: See that they answer
+- name: Verify the monitor
   ansible.builtin.import_tasks: verify.yml
 
-- name: Hash the passwords
+- name: Hash the monitor's passwords
   ansible.builtin.import_tasks: hash.yml
   when: not ansible_check_mode or 'openssl' in packages_installed
 
 # Last, and shown at once: nobody knows the first user's password if the run ends in between.
-- name: Say who may log in
+- name: Write the monitor's users
   lvs.ha_web.ensure:
     role: "{{ __monitor_role }}"
     steps: "{{ __monitor_steps.users }}"

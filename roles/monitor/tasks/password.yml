@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# The one place where it ever stands.
-- name: The monitor's first user
+# The password appears nowhere else.
+- name: Show the password of the monitor's first user
   ansible.builtin.debug:
     msg: "{{ told | lvs.ha_web.readable }}"
   vars:
@@ -18,7 +18,7 @@
       ======================================================================
   when: not ansible_check_mode
 
-- name: The monitor's first user, to be
+- name: Announce the monitor's first user
   ansible.builtin.debug:
-    msg: There would be an operator admin, with a password that is made and shown once.
+    msg: A real run creates the operator admin, and shows its generated password once.
   when: ansible_check_mode

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# Also of those that are not in the run; where one cannot be reached, what is known of it stays.
-- name: Ask all hosts of the monitor for their certificates
+# Also of hosts outside the run. The stored certificate of an unreachable host stays.
+- name: Read the certificates of the monitor's hosts
   ansible.builtin.slurp:
     src: "{{ __monitor_tls }}/certificate.pem"
   delegate_to: "{{ item }}"

@@ -1,18 +1,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Stop where there shall be no monitor
+- name: Check that the monitor is enabled
   ansible.builtin.assert:
     that: ha_web_topology.monitor.enabled
     fail_msg: ha_web_monitor is false. Remove it, or leave the role monitor out; its entry point uninstall removes it.
     quiet: true
 
-- name: Stop on a host that has no part in it
+- name: Check that the host is a director or a monitor host
   ansible.builtin.assert:
     that: inventory_hostname in __monitor_hosts
-    fail_msg: "{{ inventory_hostname }} is neither in the group monitor nor a director: it has no part in the monitor."
+    fail_msg: "{{ inventory_hostname }} is not a director. Add it to the group monitor, or leave the role out."
     quiet: true
 
-- name: Know the secret
+- name: Load the monitor's secret
   ansible.builtin.include_tasks: secret.yml
   when: __monitor_credentials is not defined
+
+- name: Prepare the monitor's configuration
+  ansible.builtin.import_tasks: configuration.yml

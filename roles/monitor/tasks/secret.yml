@@ -1,15 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# To be run by any hosts, before what needs the secret. The hosts that have it are asked also where a limit leaves them
-# out of the run. Nothing is written here.
+# Runs on any host and writes nothing. The hosts that store the secret are asked even if a limit excludes them.
 
-- name: Stop where the settings are wrong
+- name: Check the monitor's settings
   ansible.builtin.assert:
-    that: __monitor_errors | length == 0
+    that: not __monitor_errors
     fail_msg: "{{ __monitor_errors }}"
     quiet: true
+  vars:
+    __monitor_errors: "{{ lookup('lvs.ha_web.role', 'monitor').errors }}"
   when: inventory_hostname in __monitor_hosts
 
-- name: Ask for it
+- name: Load the monitor's secret
   ansible.builtin.import_tasks: credentials.yml

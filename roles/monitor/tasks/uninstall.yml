@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Leave the node as it was found
+- name: Uninstall the monitor
   ansible.builtin.include_role:
     name: lvs.ha_web.packages
     tasks_from: uninstall

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# Nobody has signed it: the service's own refusal is what tells that both are at work.
-- name: See that front and service answer
+# The request is unsigned: the service's own refusal shows that nginx and the service both work.
+- name: Check that the monitor answers
   ansible.builtin.uri:
     url: "https://{{ (':' in __monitor_address) | ternary('[' ~ __monitor_address ~ ']', __monitor_address)
       }}:{{ __monitor_port }}/agent/events"

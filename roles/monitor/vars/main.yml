@@ -9,17 +9,17 @@ __monitor_steps:
       each: ["{{ __monitor_folder }}", "{{ __monitor_logs }}"]
     - file: {path: "{{ __monitor_tls }}", state: directory, mode: "0700"}
     - copy: {content: "{item[content]}", dest: "{{ __monitor_tls }}/{item[file]}", mode: "0600"}
-      each: "{{ monitor_certificate | lvs.ha_web.monitor_given(monitor_key) }}"
+      each: "{{ __monitor.tls_files }}"
       secret: true
-    # What the host makes a certificate for.
+    # The names of a self-signed certificate.
     - template: {src: request.conf.j2, dest: "{{ __monitor_tls }}/request.conf"}
       present: "{{ monitor_certificate | length == 0 }}"
   peers:
     - file: {path: "{{ __monitor_peers }}", state: directory}
       purge: "*"
       keep: "{{ __monitor_hosts | product(['.pem']) | map('join') }}"
-    - copy: {content: "{item[content]}", dest: "{{ __monitor_peers }}/{item[file]}"}
-      each: "{{ hostvars[__monitor_first]['__monitor_certificates'].results | lvs.ha_web.monitor_trusted }}"
+    - copy: {content: "{item[pem]}\n", dest: "{{ __monitor_peers }}/{item[host]}.pem"}
+      each: "{{ __monitor_trusted }}"
   run:
     - apt: {name: [prometheus]}
       when: "{{ __monitor_page }}"
@@ -60,7 +60,7 @@ __monitor_steps:
       when: "{{ __monitor_page }}"
     - sysctl:
         sysctl_file: /etc/sysctl.d/60-ha-web-monitor.conf
-        values: "{{ __monitor_made.addresses[1:] | lvs.ha_web.nonlocal_bind }}"
+        values: "{{ __monitor.sysctl }}"
       present: "{{ __monitor_page }}"
     - file: {path: "{{ __monitor_tls }}/{item}", mode: "0600"}
       each: [key.pem, certificate.pem]
@@ -111,10 +111,10 @@ __monitor_role:
 # That of the collection.
 __monitor_version: 0.5.0
 
-# Who has the page, and who takes part: all directors besides.
+# The hosts that serve the page, and those that run the service: all directors too.
 __monitor_pages: "{{ ha_web_topology.monitor.hosts }}"
 __monitor_hosts: "{{ (__monitor_pages + ha_web_topology.directors | map(attribute='name')) | unique }}"
-# Who does for its cluster what is done once.
+# The host that runs the tasks that are needed once per cluster.
 __monitor_first: "{{ (__monitor_hosts + ha_web_topology.groups.all + [inventory_hostname])
   | select('in', ansible_play_batch) | first }}"
 __monitor_page: "{{ inventory_hostname in __monitor_pages }}"
@@ -122,25 +122,27 @@ __monitor_director: "{{ inventory_hostname in groups['directors'] }}"
 __monitor_port: "{{ ha_web_topology.monitor.port }}"
 __monitor_address: "{{ ha_web_topology.nodes[inventory_hostname].management_address }}"
 
-__monitor_wishes:
-  users: "{{ monitor_users }}"
-  names: "{{ monitor_names }}"
-  certificate: "{{ monitor_certificate }}"
-  key: "{{ monitor_key }}"
-  pam_service: "{{ monitor_pam_service }}"
-  retention: "{{ monitor_retention }}"
-  retention_size: "{{ monitor_retention_size }}"
-  alertmanagers: "{{ monitor_alertmanagers }}"
-  preempt: "{{ keepalived_preempt | default(true) | bool }}"
-  version: "{{ __monitor_version }}"
-__monitor_errors: "{{ __monitor_wishes | lvs.ha_web.monitor_errors }}"
-__monitor_made: "{{ ha_web_topology
-  | lvs.ha_web.monitor_configuration(ha_web_topology.groups, inventory_hostname, __monitor_wishes) }}"
+# What Prometheus scrapes.
+__monitor_nodes: "{{ __monitor.service.nodes }}"
+__monitor_tiers: "{{ __monitor.service.tiers }}"
+__monitor_ports: "{{ __monitor.service.web_ports }}"
 
-# What Prometheus asks.
-__monitor_nodes: "{{ __monitor_made.service.nodes }}"
-__monitor_tiers: "{{ __monitor_made.service.tiers }}"
-__monitor_ports: "{{ __monitor_made.service.web_ports }}"
+# The secret and the first user's hash, from any host that has them; or else new ones, which differ at each use.
+__monitor_stored: "{{ __monitor_kept.results | selectattr('content', 'defined') | map(attribute='content')
+  | map('b64decode') | join('\n') }}"
+__monitor_stored_hash: "{{ __monitor_stored | regex_search('(?m)(?<=^admin:)[$].+$') or '' }}"
+__monitor_stored_or_new:
+  secret: "{{ __monitor_stored | regex_search('(?m)^[0-9a-f]{64}$')
+    or lookup('ansible.builtin.password', '/dev/null', chars=['digits', 'abcdef'], length=64) }}"
+  hash: "{{ __monitor_stored_hash }}"
+  password: "{{ '' if __monitor_stored_hash
+    else lookup('ansible.builtin.password', '/dev/null', chars=['digits', 'ascii_letters'], length=24) }}"
+
+# Only the first certificate of a file is the host's own. Its issuers would make other hosts trusted as well.
+__monitor_pem: (?s)-----BEGIN CERTIFICATE-----.+?-----END CERTIFICATE-----
+__monitor_read: "{{ hostvars[__monitor_first]['__monitor_certificates'].results | selectattr('content', 'defined') }}"
+__monitor_trusted: "{{ dict(__monitor_read | map(attribute='item') | zip(__monitor_read | map(attribute='content')
+  | map('b64decode') | map('regex_search', __monitor_pem))) | dict2items('host', 'pem') | selectattr('pem') }}"
 
 __monitor_folder: /etc/ha-web-monitor
 __monitor_tls: "{{ __monitor_folder }}/tls"
@@ -163,9 +165,7 @@ __monitor_http2_by_listen: "{{ ansible_facts['distribution_major_version'] == '1
 __monitor_peer_fact: exporter_peer_secret
 __monitor_secret: "{{ __monitor_credentials.secret }}"
 __monitor_has_users: "{{ __monitor_page and not monitor_pam_service }}"
-__monitor_accounts: "{{ monitor_users | lvs.ha_web.monitor_accounts(__monitor_credentials) }}"
-__monitor_hashes: "{{ __monitor_accounts.hashes }}"
-# nginx tests where it would put its files: in a room of its own, which nothing of this run disturbs.
+# nginx -t creates its runtime files, so it runs in a mount namespace of its own.
 __monitor_test: >-
   unshare --mount sh -c 'umask 022 && mount -t tmpfs none /run && mkdir {{ __monitor_run }} && nginx -t -q -c "$0"'
 

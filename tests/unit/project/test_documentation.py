@@ -11,7 +11,6 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.lvs.ha_web.plugins.filter.apache_errors import apache_errors
-from ansible_collections.lvs.ha_web.plugins.filter.monitor_errors import monitor_errors
 from ansible_collections.lvs.ha_web.plugins.filter.nginx_errors import nginx_errors
 from ansible_collections.lvs.ha_web.plugins.plugin_utils import _eaccelerator, _firewall, _monitor
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._apache import hosts as _apache
@@ -20,6 +19,7 @@ from ansible_collections.lvs.ha_web.plugins.plugin_utils._application import der
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._eaccelerator import eaccelerator_errors
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._fields import Problems
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._firewall import firewall_errors
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._monitor import monitor_errors
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._nginx import pools, sites
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._php import pools as _php
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._php.role import php_errors

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import yaml
-from ansible_collections.lvs.ha_web.plugins.filter.monitor_configuration import monitor_configuration
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._monitor import monitor_configuration
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from unit.support.topology_inventories import DIRECTORS, WEB, long, service
@@ -47,7 +47,7 @@ def front(node: str = "lvs1", pam_service: str = "", **values: Any) -> str:
         inventory_hostname=node,
         ha_web_topology=known,
         monitor_pam_service=pam_service,
-        __monitor_made=monitor_configuration(known, GROUPS, node, {**VALUES, **values}),
+        __monitor=monitor_configuration(known, GROUPS, node, {**VALUES, **values}),
         __monitor_port=known["monitor"]["port"],
         __monitor_http2_by_listen=True,
         __monitor_web_user="www-data",

@@ -9,10 +9,12 @@ import hmac
 from typing import Any
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.filter.monitor_configuration import monitor_configuration
-from ansible_collections.lvs.ha_web.plugins.filter.monitor_errors import monitor_errors
-from ansible_collections.lvs.ha_web.plugins.filter.monitor_peer_secret import monitor_peer_secret
-from ansible_collections.lvs.ha_web.plugins.filter.monitor_urls import monitor_urls
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._monitor import (
+    monitor_configuration,
+    monitor_errors,
+    monitor_peer_secret,
+    monitor_urls,
+)
 from unit.support.certificates import KEY_TEXT, OTHER_KEY_TEXT, certificate
 from unit.support.monitor_examples import GROUPS, VALUES, topology
 from unit.support.topology_inventories import service
@@ -57,7 +59,7 @@ def test_nothing_is_wrong(changes: dict[str, Any]) -> None:
     [
         ({"users": [ANNA, ANNA]}, 'monitor_users[1] "anna": is declared twice.', "Remove one of them."),
         (anna(role="root"), f'{FIRST}: unknown role "root".', "Use one of: operator, viewer."),
-        (anna(role=None), f"{FIRST}: no role.", "Say what may be done: role: operator, or role: viewer."),
+        (anna(role=None), f"{FIRST}: no role.", "Add role: operator or role: viewer."),
         (anna(password="short"), f"{FIRST}: password has fewer than 12 characters.", "Choose a longer one."),
         (anna(password=123456789012), f"{FIRST}: password is not a string.", "Put it into quotes."),
         (
@@ -73,17 +75,17 @@ def test_nothing_is_wrong(changes: dict[str, Any]) -> None:
         ),
         (
             anna(password=None, password_hash=PASSWORD),
-            f"{FIRST}: password_hash is no hash that is worth keeping.",
+            f"{FIRST}: password_hash is not a SHA-2, yescrypt or bcrypt hash.",
             "Make one: openssl passwd -6.",
         ),
         (
             anna(name="an:na"),
-            'monitor_users[0]: "an:..." has a colon, at which the file of users ends a name.',
+            'monitor_users[0]: "an:..." contains a colon.',
             "Use 1 to 64 letters, digits, dots, hyphens, underscores and @.",
         ),
         (
             anna(name=""),
-            'monitor_users[0]: "" is no name of a user.',
+            'monitor_users[0]: "" is not a valid user name.',
             "Use 1 to 64 letters, digits, dots, hyphens, underscores and @.",
         ),
         (anna(passwort="x"), f'{FIRST}: unknown key "passwort".', "Did you mean password?"),
@@ -94,32 +96,32 @@ def test_nothing_is_wrong(changes: dict[str, Any]) -> None:
         ),
         (
             {"pam_service": "monitor"} | anna(),
-            f"{FIRST}: password is given, and PAM looks at passwords.",
+            f"{FIRST}: password is given, but PAM checks the passwords.",
             "Remove password.",
         ),
         (
             {"pam_service": "monitor", "users": []},
-            "monitor_users: nobody is declared, and PAM knows no roles.",
-            "Write who may see it: [{name: anna, ...}].",
+            "monitor_users: is empty, and PAM assigns no roles.",
+            "List who may log in: [{name: anna, ...}].",
         ),
         (
             {"pam_service": "../x", "users": [{"name": "anna", "role": "viewer"}]},
-            'monitor_pam_service: "../x" is no name of a file in /etc/pam.d.',
-            "Write it: ha-web-monitor.",
+            'monitor_pam_service: "../x" is not a file name in /etc/pam.d.',
+            "Write a name such as ha-web-monitor.",
         ),
-        ({"names": ["a b"]}, 'monitor_names[0]: "a b" is no DNS name.', "Write one: monitor.example.org."),
+        ({"names": ["a b"]}, 'monitor_names[0]: "a b" is not a DNS name.', "Write one: monitor.example.org."),
         (
             {"alertmanagers": ["http://192.0.2.50"]},
-            'monitor_alertmanagers[0]: "http://192.0.2.50" is no host with a port.',
+            'monitor_alertmanagers[0]: "http://192.0.2.50" is not a host with a port.',
             "Write one: 192.0.2.50:9093.",
         ),
         ({"names": "a"}, "monitor_names: not a list.", "Write [monitor.example.org]."),
-        ({"retention": 15}, "monitor_retention: 15 is nothing Prometheus knows.", "Write 15d."),
-        ({"retention_size": "1"}, 'monitor_retention_size: "1" is nothing Prometheus knows.', "Write 1GB."),
+        ({"retention": 15}, "monitor_retention: 15 is not a value that Prometheus accepts.", "Write 15d."),
+        ({"retention_size": "1"}, 'monitor_retention_size: "1" is not a value that Prometheus accepts.', "Write 1GB."),
         (
             {"key": KEY_TEXT},
             "monitor_key: there is no monitor_certificate.",
-            "Give both, or neither for one of its own.",
+            "Set both, or neither for a self-signed one.",
         ),
         (
             {"certificate": certificate(), "key": OTHER_KEY_TEXT},

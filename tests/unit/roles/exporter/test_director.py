@@ -26,7 +26,7 @@ def configuration(name: str, director: str = "lvs1") -> dict[str, Any]:
     rendered = environment.get_template("director.json.j2").render(
         inventory_hostname=director,
         ha_web_topology=build(EXAMPLES[name]).as_dict(),
-        __exporter_figures="/figures",
+        __exporter_textfiles="/figures",
         __exporter_state="/state",
     )
     found: dict[str, Any] = json.loads(rendered)

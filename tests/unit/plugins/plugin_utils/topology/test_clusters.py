@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._monitor import urls
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._monitor import monitor_urls
 from hypothesis import given
 from hypothesis import strategies as st
 from unit.support.topology_inventories import DIRECTORS, VIP, WEB, clusters_of, inventory, report_of, short
@@ -110,7 +110,7 @@ def test_ftp_takes_its_data_ports_along(written):
     for node in ("lvs1", "web1"):
         opened = [one.ports for one in topology.nodes[node].openings if one.items == ["other"]]
         assert opened == [["21", "20", "50000", "50001", "50002"]]
-    assert VIP not in " ".join(urls(topology.as_dict()))
+    assert VIP not in " ".join(monitor_urls(topology.as_dict()))
 
 
 def test_a_director_that_serves_leaves_the_pool_as_fast_as_its_vip_moves():

@@ -2,12 +2,12 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 # Its package has it start at boot, with the distribution's site.
-- name: Look for the role nginx
+- name: Check whether the role nginx manages this host
   ansible.builtin.stat:
     path: /etc/nginx/ha-web.d
   register: __monitor_nginx
 
-- name: Have nobody start it
+- name: Disable nginx at boot
   ansible.builtin.systemd_service:
     name: nginx
     enabled: false

@@ -1,0 +1,72 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The role exporter: which exporters a node runs, and who may scrape them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from typing import Any
+
+from ..module_utils._problems import report
+from ._fields import Problems
+from ._role import Role
+from ._topology.declared.fields import names
+from ._topology.model import endpoint
+from ._topology.tiers import INVENTORY_GROUPS, TIERS, exporters
+
+# The monitor requests these, and a request for a disabled collector returns nothing at all.
+_REQUIRED = ("filesystem", "loadavg", "netdev", "textfile", "time")
+# A file system whose server is gone would block the scrape.
+_NO_FILE_SYSTEMS = (
+    "^(autofs|binfmt_misc|bpf|ceph|cgroup2?|configfs|debugfs|devpts|devtmpfs|fuse.*|hugetlbfs|iso9660|mqueue|nfs4?|nfsd"
+    "|nsfs|overlay|proc|pstore|rpc_pipefs|securityfs|selinuxfs|squashfs|sysfs|tmpfs|tracefs)$"
+)
+
+
+def configure(role: Role, release: str = "") -> dict[str, Any]:
+    """Return the errors and, given the host's Debian release, what its exporters need."""
+    problems, node = Problems(), role.node
+    if release and not node:
+        problems.add(role.host, "is not a node of the cluster.", f"Add it to one of {names(INVENTORY_GROUPS)}.")
+    if (secret := role["peer_secret"]) and not re.fullmatch("[0-9a-f]{32,}", str(secret)):
+        remedy = "Generate one with openssl rand -hex 32, or leave it to the role monitor."
+        problems.add("exporter_peer_secret", "is not 32 or more hexadecimal digits.", remedy)
+    if problems.found:
+        return {"errors": report(problems.found, "the settings of the exporters", "nothing was changed")}
+    if not release:
+        return {"errors": ""}
+    sources = (source for one in node["openings"] if one["purpose"] == "monitor" for source in one["sources"])
+    daemons = _arguments(role, node, release)
+    return {
+        "errors": "",
+        "daemons": [{"unit": f"prometheus-{name}-exporter", "arguments": words} for name, words in daemons.items()],
+        "ports": exporters(node["tiers"]),
+        "units": list(dict.fromkeys(unit for tier in node["tiers"] for unit in TIERS[tier].units)),
+        "scrapers": sorted({*sources, node["management_address"]}),
+    }
+
+
+def _arguments(role: Role, node: Mapping[str, Any], release: str) -> dict[str, list[str]]:
+    """Return the arguments of the exporters that this role installs. Any other is installed by its tier's role."""
+    listen = {name: endpoint(node["management_address"], port) for name, port in exporters(node["tiers"]).items()}
+    collectors = dict.fromkeys([*role["collectors"], *_REQUIRED, *["ipvs"] * ("directors" in node["tiers"])])
+    daemons = {
+        "node": [
+            f"--web.listen-address={listen['node']}",
+            "--web.disable-exporter-metrics",
+            f"--collector.textfile.directory={role.variable('__exporter_textfiles')}",
+            f"--collector.filesystem.fs-types-exclude={_NO_FILE_SYSTEMS}",
+            "--collector.disable-defaults",
+            *(f"--collector.{name}" for name in collectors),
+        ]
+    }
+    # They read the status pages of the roles nginx and apache, unless those are switched off.
+    if "nginx" in listen and (status := role.other("nginx")["status_listen"]):
+        uri = f"{status}:/status" if status.startswith("unix:") else f"http://{status}/status"
+        daemons["nginx"] = [f"--web.listen-address={listen['nginx']}", f"--nginx.scrape-uri={uri}"]
+    if "apache" in listen and (port := int(role.other("apache")["status_port"])):
+        option = "--telemetry.address" if release == "12" else "--web.listen-address"
+        daemons["apache"] = [f"{option}={listen['apache']}", f"--scrape_uri=http://127.0.0.1:{port}/server-status?auto"]
+    return daemons
