@@ -9,7 +9,7 @@ from base64 import b64encode
 from typing import Any
 
 from ansible.parsing.dataloader import DataLoader
-from ansible.template import Templar
+from ansible.template import Templar, trust_as_template
 from ansible_collections.lvs.ha_web.plugins.plugin_utils import _exporter, _monitor
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._role import Role, role_file
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
@@ -31,7 +31,10 @@ def slurped(text: str, host: str = "lvs1") -> dict[str, str]:
 
 
 def credentials(*results: dict[str, Any]) -> Any:
-    return role("monitor", __monitor_kept={"results": list(results)}).variable("__monitor_stored_or_new")
+    # Without Ansible's loader of collections, plugins are found by their short names only.
+    written = role_file("monitor", "vars/main")["__monitor_stored_or_new"]
+    made = {key: trust_as_template(text.replace("ansible.builtin.", "")) for key, text in written.items()}
+    return role("monitor", __monitor_kept={"results": list(results)}, made=made).variable("made")
 
 
 def test_exporters_of_a_web_server() -> None:
