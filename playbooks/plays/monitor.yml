@@ -32,7 +32,7 @@
   tags: [nginx, monitor]
   tasks:
     - name: Read the certificates' expiry dates
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: lvs.ha_web.exporter
         tasks_from: refresh_certificates
       when: ha_web_topology.monitor.enabled
