@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # Each query names all alerts that fire at that moment: the others must not. test_alerts.py has each finding.
 ---
-rule_files: [../../../roles/monitor/files/rules.yml]
+rule_files: [../../../../../roles/monitor/files/rules.yml]
 evaluation_interval: 5s
 
 tests:
