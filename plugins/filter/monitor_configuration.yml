@@ -12,7 +12,7 @@ DOCUMENTATION:
     _input: {type: dict, required: true, description: "The normalised topology."}
     groups: {type: dict, required: true, description: "The variable C(groups)."}
     node: {type: str, required: true, description: "The host."}
-    values: {type: dict, required: true, description: "The role's C(users) and C(names), keepalived's C(preempt), the C(version)."}
+    values: {type: dict, required: true, description: "C(users), C(names), C(preempt) and C(version)."}
 
 EXAMPLES: |
   result: "{{ ha_web_topology | lvs.ha_web.monitor_configuration(groups, 'lvs1', values) }}"

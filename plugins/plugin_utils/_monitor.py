@@ -268,9 +268,8 @@ def _known(node: str) -> list[str]:
 
 
 def _routers(topology: Mapping[str, Any]) -> list[Mapping[str, Any]]:
-    """Return the virtual routers of the directors. No other host reports its VRRP state."""
-    directors = {one["name"] for one in topology["directors"]}
-    return [one for one in topology["virtual_routers"] if directors.issuperset(one["members"])]
+    """Return the directors' virtual routers. Only directors report VRRP states, and standby moves no other router."""
+    return [one for one in topology["virtual_routers"] if not one["own_hosts"]]
 
 
 def _router(router: Mapping[str, Any], preempt: bool) -> dict[str, Any]:

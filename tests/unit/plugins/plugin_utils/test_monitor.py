@@ -239,7 +239,7 @@ def test_preemption_is_the_routers_or_else_the_roles(declared: bool | None, told
 def test_a_router_of_other_hosts_is_left_out() -> None:
     known = topology()
     [own] = known["virtual_routers"]
-    other = {"name": "db", "vips": ["192.0.2.200"], "members": {"web1": {}}, "priorities": {"web1": 100}}
+    other = {"name": "db", "vips": ["192.0.2.200"], "own_hosts": True, "priorities": {"web1": 100}}
     known["virtual_routers"].append({**own, **other})
     known["monitor"]["hosts"] = ["web1"]
     made = monitor_configuration(known, GROUPS, "web1", VALUES)

@@ -37,7 +37,7 @@ def configuration(name: str, director: str = "lvs1") -> dict[str, Any]:
 def test_every_server_is_known_by_the_line_that_keepalived_writes(name: str) -> None:
     topology = build(EXAMPLES[name])
     known = Known(configuration(name))
-    assert known.routers.keys() == {router.name for router in topology.virtual_routers}
+    assert known.routers.keys() == {router.name for router in topology.virtual_routers if "lvs1" in router.members}
     for service in topology.virtual_services:
         protocol = service.protocol or "none"
         where = f"[{service.address}]:{protocol}:{service.port}"
