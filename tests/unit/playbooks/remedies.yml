@@ -126,7 +126,7 @@ roles of directors:
 one host of many:
   - ini: "[web]; web1 size=1m; web2 size=huge"
     nginx_client_max_body_size: "{{ size }}"
-    error: ["web2: 1 error in what nginx"]
+    error: ["web2: 1 error in the settings of nginx"]
   - ini: "[web]; web1 size=1m; web2 size=1g"
 templates of roles:
   - monitor_key: "{{ lookup('file', '/nonexistent') }}"
