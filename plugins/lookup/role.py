@@ -42,6 +42,6 @@ from ..plugin_utils._role import Role
 from ..plugin_utils._roles import MODULES
 
 
-class LookupModule(LookupBase):
+class LookupModule(LookupBase):  # type: ignore[misc]
     def run(self, terms: list[str], variables: Any = None, **answers: Any) -> list[Any]:
         return [plain(MODULES[name].configure(Role(name, self._templar), **plain(answers))) for name in terms]

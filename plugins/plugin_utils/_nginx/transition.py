@@ -11,7 +11,7 @@ from .._fields import Problems
 from .._keepalived.pool import sent_ports, web_ports
 from .sites import read_sites
 
-Entries = Sequence[Mapping[str, Any]]
+Entries = Sequence[dict[str, Any]]
 
 
 def ports_in_transition(table: Entries, virtual_services: Entries, node: Mapping[str, Any]) -> dict[str, list[Any]]:
