@@ -10,7 +10,7 @@ DOCUMENTATION:
   positional: removed, wanted, known, version
   options:
     _input: {description: The variables of the role C(php) without their prefix., type: dict, required: true}
-    removed: {description: Names of defined variables; obsolete ones are errors., type: list, elements: str, default: []}
+    removed: {description: Names of set variables; obsolete ones are errors., type: list, elements: str, default: []}
     wanted: {description: The packages to install., type: list, elements: str, default: []}
     known: {description: The packages that apt has; empty to skip that check., type: list, elements: str, default: []}
     version: {description: The PHP version of O(wanted)., type: str, default: ""}

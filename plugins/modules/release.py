@@ -26,28 +26,12 @@ options:
     type: str
     choices: [look, fetch, begin, copy, prepare, hold, once, switch, finish, abort, settle, close]
     required: true
-  applications:
-    description: The applications as JSON, from P(lvs.ha_web.role#lookup).
-    type: str
-    required: true
-  declared:
-    description: The names of all applications of the inventory, where O(applications) has only some.
-    type: list
-    elements: str
-    default: []
-  plan:
-    description: One of M(lvs.ha_web.release_plan), for all steps but V(look), V(settle) and V(close).
-    type: dict
-  archive:
-    description: The release on the controller, to be sent to a server that lacks it, or to be fetched.
-    type: str
-  leads:
-    description: Whether this server fills empty shared folders with what the release has there, and runs the command.
-    type: bool
-    default: false
-  moment:
-    description: When to switch. C(at) is a time, C(lead) the longest wait in seconds. Without it, at once.
-    type: dict
+  applications: {description: As JSON from P(lvs.ha_web.role#lookup)., type: str, required: true}
+  declared: {description: The names of all declared applications., type: list, elements: str, default: []}
+  plan: {description: From M(lvs.ha_web.release_plan)., type: dict}
+  archive: {description: The release on the controller to send or fetch., type: str}
+  leads: {description: Whether this server fills new shared folders and runs the command., type: bool, default: false}
+  moment: {description: C(at) is when to switch and C(lead) the longest wait. By default at once., type: dict}
 attributes:
   action:
     description: Sends and fetches the archive.
@@ -70,18 +54,9 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-seen:
-  description: By application, the live release and those that are kept.
-  returned: by the step look
-  type: dict
-output:
-  description: The last lines of the command.
-  returned: by the step once
-  type: str
-switched:
-  description: The time of the switch, in seconds since the epoch.
-  returned: by the step finish
-  type: float
+seen: {description: The live and the kept releases by application., returned: by the step look, type: dict}
+output: {description: The last lines of the command., returned: by the step once, type: str}
+switched: {description: The time of the switch in seconds since the epoch., returned: by the step finish, type: float}
 """
 
 import json

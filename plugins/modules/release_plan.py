@@ -16,33 +16,16 @@ description:
   - Internal to the role C(application); it may change in any release.
   - Runs on the controller, where it reads and packs an application's source if that is needed.
 options:
-  applications:
-    description: The applications as JSON, from P(lvs.ha_web.role#lookup).
-    type: str
-    required: true
-  answers:
-    description: Each server's result of the step C(look) of M(lvs.ha_web.release).
-    type: list
-    elements: dict
-    required: true
-  hosts:
-    description: The servers to plan for.
-    type: list
-    elements: str
-    required: true
+  applications: {description: As JSON from P(lvs.ha_web.role#lookup)., type: str, required: true}
+  answers: {description: Each server's result of the step C(look)., type: list, elements: dict, required: true}
+  hosts: {description: The servers to plan for., type: list, elements: str, required: true}
   wanted:
     description: The release that was deployed last, that of the source, the one before, or only what differs.
     type: str
     choices: [same, new, former, audit]
     required: true
-  copy:
-    description: Whether files follow a folder that moves. Without it such a change is refused.
-    type: bool
-  absent:
-    description: The web servers that are not in the run. Files do not move without them.
-    type: list
-    elements: str
-    default: []
+  copy: {description: Whether to copy the files of a folder that moves. Without it a move is refused., type: bool}
+  absent: {description: Web servers outside the run; they prevent moves., type: list, elements: str, default: []}
 extends_documentation_fragment:
   - lvs.ha_web.read_only
 """
@@ -57,13 +40,6 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-plans:
-  description: One for each application, for M(lvs.ha_web.release).
-  returned: success
-  type: list
-  elements: dict
-said:
-  description: The role's audit findings.
-  returned: success
-  type: dict
+plans: {description: One for each application., returned: success, type: list, elements: dict}
+said: {description: The role's audit findings., returned: success, type: dict}
 """

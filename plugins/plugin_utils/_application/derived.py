@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""What follows from applications for other roles. Where their variables have an entry of the same name, it goes on.
+"""What follows from applications for other roles. An entry of the same name in their variables overrides it.
 
-What is wrong with those variables is passed on as it is, for their roles to tell.
+Invalid values of those variables are passed on unchanged, for their roles to report.
 """
 
 from __future__ import annotations
@@ -86,10 +86,6 @@ def local(value: Sequence[str], applications: Applications) -> list[str]:
 def written(value: Sequence[str], applications: Applications) -> list[str]:
     """Both kinds."""
     return local(stored(value, applications), applications)
-
-
-def names(value: Sequence[str], applications: Applications) -> list[str]:
-    return [*value, *(one.name for one in applications)]
 
 
 def extensions(value: Any, applications: Applications) -> Any:
