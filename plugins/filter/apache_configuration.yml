@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: apache_configuration
-  short_description: Compute Apache's virtual hosts and workers
+  short_description: Compute Apache's virtual hosts and workers (deprecated)
   version_added: 0.2.0
   author: The lvs.ha_web authors (@lvs)
   description: Fills in all defaults and leaves out invalid values. Contacts no host.

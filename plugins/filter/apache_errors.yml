@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: apache_errors
-  short_description: Validate Apache's settings
+  short_description: Validate Apache's settings (deprecated)
   version_added: 0.2.0
   author: The lvs.ha_web authors (@lvs)
   description: Checks the role's variables, and that its ports are free. Contacts no host.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: eaccelerator_configuration
-  short_description: Compute the opcode cache's configuration
+  short_description: Compute the opcode cache's configuration (deprecated)
   version_added: 0.2.0
   author: The lvs.ha_web authors (@lvs)
   description: Chooses the provider, and translates eAccelerator's directives for it. Invalid values are left out.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: eaccelerator_errors
-  short_description: Check the variables of the role eaccelerator
+  short_description: Check the variables of the role eaccelerator (deprecated)
   version_added: 0.2.0
   author: The lvs.ha_web authors (@lvs)
   description: Also reports directives that have no equivalent on this PHP. Each error names variable and remedy.

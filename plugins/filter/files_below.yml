@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: files_below
-  short_description: Checksums of the files in a directory on the controller
+  short_description: Checksums of the files in a directory on the controller (deprecated)
   version_added: 0.3.0
   author: The lvs.ha_web authors (@lvs)
   description: Includes subdirectories, except Python's caches.

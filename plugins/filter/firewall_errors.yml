@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: firewall_errors
-  short_description: Check a host's firewall settings
+  short_description: Check a host's firewall settings (deprecated)
   version_added: 0.2.0
   author: The lvs.ha_web authors (@lvs)
   description: Reports invalid variables of the role P(lvs.ha_web.firewall#role), and rules that would lock Ansible out.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: firewall_ruleset
-  short_description: Compute the parts of a host's nftables ruleset
+  short_description: Compute the parts of a host's nftables ruleset (deprecated)
   version_added: 0.2.0
   author: The lvs.ha_web authors (@lvs)
   description: Joins the ports of the topology, of the role P(lvs.ha_web.firewall#role) and of an earlier ruleset.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: ipvsadm_errors
-  short_description: Check a host's static IPVS services
+  short_description: Check a host's static IPVS services (deprecated)
   version_added: 0.2.0
   author: The lvs.ha_web authors (@lvs)
   description: Reports invalid variables of the role P(lvs.ha_web.ipvsadm#role), and conflicts with keepalived.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: monitor_configuration
-  short_description: Compute the Graphic Monitor's configuration for a node
+  short_description: Compute the Graphic Monitor's configuration for a node (deprecated)
   version_added: 0.3.0
   author: The lvs.ha_web authors (@lvs)
   description: The result holds no secret. Contacts no host.

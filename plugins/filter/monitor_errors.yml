@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: monitor_errors
-  short_description: Check the variables of the role monitor
+  short_description: Check the variables of the role monitor (deprecated)
   version_added: 0.3.0
   author: The lvs.ha_web authors (@lvs)
   description: Reads certificate and key on the controller. No error shows a password.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: nginx_certificates
-  short_description: Read the certificates and keys of nginx's sites
+  short_description: Read the certificates and keys of nginx's sites (deprecated)
   version_added: 0.2.0
   author: The lvs.ha_web authors (@lvs)
   description: Joins each certificate and key on the controller into one file, named by its content.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: nginx_configuration
-  short_description: Generate nginx.conf
+  short_description: Generate nginx.conf (deprecated)
   version_added: 0.2.0
   author: The lvs.ha_web authors (@lvs)
   description: Turns sites, routes and pools into nginx directives.

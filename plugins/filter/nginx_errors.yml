@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: nginx_errors
-  short_description: Validate nginx's settings
+  short_description: Validate nginx's settings (deprecated)
   version_added: 0.2.0
   author: The lvs.ha_web authors (@lvs)
   description: Checks sites, routes, pools and certificates. Contacts no host.

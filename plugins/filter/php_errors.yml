@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: php_errors
-  short_description: Check the variables of the role php
+  short_description: Check the variables of the role php (deprecated)
   version_added: 0.2.0
   author: The lvs.ha_web authors (@lvs)
   description: Each error names the variable and the remedy.

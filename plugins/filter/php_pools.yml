@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: php_pools
-  short_description: Compute the pools of PHP-FPM
+  short_description: Compute the pools of PHP-FPM (deprecated)
   version_added: 0.2.0
   author: The lvs.ha_web authors (@lvs)
   description: Fills in defaults and session settings. Invalid values are left out.

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Every use of ansible-core's private API, with the reason. Check these first when a new release breaks something.
 
 What an action inherits from ActionBase (``self._task``, ``self._execute_module``, ...) is the API of action plugins.

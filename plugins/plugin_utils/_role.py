@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 """What a role's Python reads: the variables of one host, templated when first asked for.
 
 A role plugs in by its module, ``_ROLE.py`` or ``_ROLE/role.py`` in this folder, with one or both of:

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 """An inventory from the configuration of directors that were set up by hand: keepalived's, or ldirectord's.
 
 What has no word in the inventory goes into lines that keepalived.conf gets as they are.

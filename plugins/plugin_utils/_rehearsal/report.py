@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 """What a rehearsal has shown: one outage held against its bound, and the order of events on the probe's clock.
 
 The outage and all other figures are of the probe's clock alone. Events are told by the clocks of other hosts, which

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Which folders with files a change of the inventory would leave behind, and where their files belong.
 
 A folder that only goes keeps its files on the disk. One that goes while another takes its place is a move.

@@ -10,8 +10,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.lvs.ha_web.plugins.filter.apache_errors import apache_errors
-from ansible_collections.lvs.ha_web.plugins.filter.nginx_errors import nginx_errors
+from ansible_collections.lvs.ha_web.plugins.filter.deprecated import apache_errors, nginx_errors
 from ansible_collections.lvs.ha_web.plugins.plugin_utils import _eaccelerator, _firewall, _monitor
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._apache import hosts as _apache
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._application import declaration as applications

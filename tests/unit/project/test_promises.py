@@ -14,7 +14,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.lvs.ha_web.plugins.filter.apache_configuration import apache_configuration
+from ansible_collections.lvs.ha_web.plugins.filter.deprecated import apache_configuration
 from lab.settings import REPO
 
 ARCHIVES = sorted((REPO / "tests/releases").glob("*.tar.gz"))

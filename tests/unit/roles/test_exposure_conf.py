@@ -16,8 +16,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.filter.apache_configuration import apache_configuration
-from ansible_collections.lvs.ha_web.plugins.filter.nginx_errors import nginx_errors
+from ansible_collections.lvs.ha_web.plugins.filter.deprecated import apache_configuration, nginx_errors
 from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.advice import Site
 from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.denials import denials
 from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.search import Found

@@ -10,8 +10,7 @@ from typing import Any
 import yaml
 from ansible.plugins.filter.core import FilterModule as Core
 from ansible.plugins.test.core import TestModule
-from ansible_collections.lvs.ha_web.plugins.filter.apache_configuration import apache_configuration
-from ansible_collections.lvs.ha_web.plugins.filter.apache_errors import apache_errors
+from ansible_collections.lvs.ha_web.plugins.filter.deprecated import apache_configuration, apache_errors
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._php.role import php_errors, php_pools
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._php.role import php_settings as as_in_php_ini
 from jinja2 import Environment, FileSystemLoader, StrictUndefined

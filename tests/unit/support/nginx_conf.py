@@ -7,7 +7,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.filter.nginx_configuration import nginx_configuration
+from ansible_collections.lvs.ha_web.plugins.filter.deprecated import nginx_configuration
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
 ROLE = Path(__file__).resolve().parents[3] / "roles/nginx"

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.filter.playbooks import cluster_groups
+from ansible_collections.lvs.ha_web.plugins.filter.common import cluster_groups
 
 
 @pytest.mark.parametrize(

@@ -7,8 +7,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.filter.apache_configuration import apache_configuration
-from ansible_collections.lvs.ha_web.plugins.filter.apache_errors import apache_errors
+from ansible_collections.lvs.ha_web.plugins.filter.deprecated import apache_configuration, apache_errors
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._apache import hosts as _apache
 
 EXAMPLE = "{name: api, port: 8082, php_pool: api}"

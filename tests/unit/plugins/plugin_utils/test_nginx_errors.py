@@ -9,9 +9,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.filter.nginx_certificates import nginx_certificates
-from ansible_collections.lvs.ha_web.plugins.filter.nginx_configuration import nginx_configuration
-from ansible_collections.lvs.ha_web.plugins.filter.nginx_errors import nginx_errors
+from ansible_collections.lvs.ha_web.plugins.filter.deprecated import (
+    nginx_certificates,
+    nginx_configuration,
+    nginx_errors,
+)
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._nginx.pools import RETRIES
 from cryptography.hazmat.primitives import serialization
 from hypothesis import given

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Filters that several playbooks use."""
+"""Filters that playbooks and roles use. Each has its page beside this file."""
 
 from __future__ import annotations
 
@@ -13,6 +13,13 @@ from typing import Any
 from ansible.constants import config
 from ansible.plugins.loader import callback_loader
 
+from ..plugin_utils._adopt.inventory import adopted
+from ..plugin_utils._audit.filters import audit_findings, audit_questions, audit_report
+from ..plugin_utils._interfaces import interface_with
+from ..plugin_utils._inventory_sources import all_hosts
+from ..plugin_utils._monitor import monitor_peer_secret, monitor_urls
+from ..plugin_utils._php.role import php_settings
+from ..plugin_utils._steps.footprint import of_role as footprint
 from ..plugin_utils._topology.tiers import TIERS
 
 
@@ -33,4 +40,18 @@ def readable(text: str) -> str | list[str]:
 
 class FilterModule:
     def filters(self) -> dict[str, Callable[..., Any]]:
-        return {one.__name__: one for one in (cluster_groups, controller_path, readable)}
+        return {
+            "adopted": adopted,
+            "all_hosts": all_hosts,
+            "audit_findings": audit_findings,
+            "audit_questions": audit_questions,
+            "audit_report": audit_report,
+            "cluster_groups": cluster_groups,
+            "controller_path": controller_path,
+            "footprint": footprint,
+            "interface_with": interface_with,
+            "monitor_peer_secret": monitor_peer_secret,
+            "monitor_urls": monitor_urls,
+            "php_settings": php_settings,
+            "readable": readable,
+        }
