@@ -548,7 +548,7 @@ def test_findings_are_in_the_order_of_nodes_and_subjects() -> None:
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.stem)
 def test_examples_of_keepalived_give_tables(file: Path) -> None:
     table = _keepalived_table.read(file.read_text())
-    assert table.services
+    assert bool(table.services) == ("without_ipvs" not in file.name)
     assert not table.unreadable
     for key, one in table.services.items():
         assert (bool(key.address), bool(key.fwmark)) in ((True, False), (False, True))
