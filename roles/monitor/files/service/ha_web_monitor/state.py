@@ -48,15 +48,15 @@ def situation(configuration: Configuration, scrapes: Scrapes, now: float) -> Sit
     plain = configuration.plain_tiers()
     [web] = (tier for tier in configuration.tiers if tier.name == "web")
     answer: dict[str, Any] = {
+        "at": now,
+        "node": configuration.node,
+        "version": configuration.version,
         # The nodes of every tier are under its name.
         **{
             tier.name: [_node(configuration, tier, node, scrapes) for node in configuration.group(tier.name)]
             for tier in plain
         },
         "tiers": [{"name": tier.name, "title": tier.title} for tier in plain],
-        "at": now,
-        "node": configuration.node,
-        "version": configuration.version,
         "directors": [_director(configuration, one, tables[one.name]) for one in found],
         "services": [_service(configuration, one, found) for one in configuration.services],
         "web": [_web(configuration, web, node, scrapes) for node in configuration.group("web")],
