@@ -37,7 +37,7 @@ TOOLS: dict[str, tuple[str, ...]] = {
     "mypy exporter": (
         *("mypy", "--explicit-package-bases"),
         *(f"roles/keepalived/files/{name}.py" for name in ("reset", "show", "vrrp_guard")),
-        *(f"roles/exporter/files/{name}.py" for name in ("disks", "ipvs", "notify", "states", "textfile")),
+        *(f"roles/exporter/files/{name}.py" for name in ("disks", "ipvs", "notify", "states", "textfile", "units")),
     ),
     "mypy tools": (
         *("mypy", "tests/docsite/build.py", "tests/docsite/check.py"),
