@@ -9,16 +9,18 @@ from dataclasses import asdict
 from typing import Any
 
 from .._role import Role
-from .derived import placed
+from .derived import placed, session_store
 
 
 def configure(role: Role) -> dict[str, Any]:
     """``chosen`` is JSON, so that modules can hide it as one secret."""
     hosts, pools, names = role.variable("apache_virtual_hosts"), role.variable("php_pools"), role.get("names")
-    mounts = {share["name"]: share["mount"] for share in role.topology["shares"]}
-    chosen = [placed(one, hosts, pools, mounts) for one in role.applications if not names or one.name in names]
+    mounts = {share["name"]: share["mount"] for share in role.topology.get("shares", ())}
+    wanted = [one for one in role.applications if not names or one.name in names]
+    chosen = [placed(one, hosts, pools, mounts) for one in wanted] if role.topology else []
     return {
         "errors": "",
         "declared": [one.name for one in role.applications],
+        "sessions": session_store([one["path"] for one in role.node.get("mounts", [])], role.applications),
         "chosen": json.dumps({one.name: asdict(one) for one in chosen}),
     }

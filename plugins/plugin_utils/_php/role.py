@@ -63,9 +63,8 @@ def variables(role: Role) -> dict[str, Any]:
     values = {**role, **{key: role.variable(f"ha_web_{key}") for key in ("upload_size", "request_time", "mail_relay")}}
     if isinstance(values["settings"], dict):
         values["settings"] = {**_cluster_settings(values), **values["settings"]}
-    store = derived.session_store([one["path"] for one in role.node.get("mounts", [])], role.applications)
     extensions = derived.extensions(values["extensions"], role.applications)
-    return {"sessions": {"store": store}, **values, "extensions": extensions}
+    return {**values, "extensions": extensions}
 
 
 def php_errors(

@@ -6,3 +6,5 @@ php_extensions: []
 php_settings: {}
 php_pools:
   - name: www
+php_sessions:
+  store: "{{ lookup('lvs.ha_web.role', 'application').sessions if ha_web_applications is defined else 'files' }}"

@@ -38,9 +38,12 @@ argument_specs:
       php_sessions:
         description:
           - Where sessions are stored. C(store) is V(files), on the local disk, V(shared), V(memcached) or V(redis).
-          - Without it the store is V(files), or V(shared) if an application has sessions and the cluster has storage.
+          - By default the store is V(files), or V(shared) if an application has sessions and the cluster has storage.
           - The role's README shows the keys of each store and what it costs.
         type: dict
+        default:
+          store: "{{ lookup('lvs.ha_web.role', 'application').sessions
+            if ha_web_applications is defined else 'files' }}"
   uninstall:
     short_description: Uninstall PHP-FPM
     version_added: 0.3.0

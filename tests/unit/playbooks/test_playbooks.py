@@ -115,3 +115,24 @@ def test_release_that_is_not_clear(hosts: Path, option: str, words: str) -> None
     code, said = run(hosts, "deploy", "-e", declared, option)
     assert code
     assert words in said
+
+
+SESSIONS = """
+- hosts: web1
+  gather_facts: false
+  roles: [{role: lvs.ha_web.php, tags: never}]
+  vars:
+    ha_web_topology: {shares: [], nodes: {web1: {mounts: [{path: /srv/ha-web/shared}]}}}
+  tasks:
+    - ansible.builtin.assert: {that: "php_sessions.store == lookup('lvs.ha_web.role', 'php').store == 'files'"}
+      tags: sessions
+    - ansible.builtin.assert: {that: "php_sessions.store == lookup('lvs.ha_web.role', 'php').store == 'shared'"}
+      vars: {ha_web_applications: [{name: shop, source: shop.zip}]}
+      tags: sessions
+"""
+
+
+def test_applications_share_their_sessions_by_default(hosts: Path) -> None:
+    hosts.with_name("sessions.yml").write_text(SESSIONS)
+    code, words = run(hosts, str(hosts.with_name("sessions.yml")), "--tags=sessions", "--skip-tags=always")
+    assert code == 0 and words.count("All assertions passed") == 2, words

@@ -4,9 +4,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
-import pytest
 from ansible_collections.lvs.ha_web.plugins.plugin_utils import _eaccelerator
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._php.role import configure
 from unit.support.role_variables import role
@@ -38,15 +35,6 @@ def test_the_roles_settings_override_those_of_the_cluster() -> None:
     settings = configure(role("php", php_settings={"post_max_size": "10m"}, **variables))["settings"]
     assert " --host=2001:db8::1 --port=25 " in settings.pop("sendmail_path")
     assert settings == {"upload_max_filesize": "9m", "post_max_size": "10m"}
-
-
-@pytest.mark.parametrize(
-    ("more", "store"), [({}, "shared"), ({"php_sessions": {}}, "files"), ({"ha_web_applications": []}, "files")]
-)
-def test_applications_share_their_sessions_unless_the_user_decides(more: dict[str, Any], store: str) -> None:
-    topology = {"nodes": {"web1": {"mounts": [{"path": "/srv/ha-web/shared"}]}}}
-    variables = {"ha_web_applications": [SHOP], "ha_web_topology": topology, **more}
-    assert configure(role("php", **variables))["store"] == store
 
 
 def test_secrets_are_noticed_and_kept_out_of_identities() -> None:
