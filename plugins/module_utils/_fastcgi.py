@@ -51,20 +51,13 @@ def request(parameters: Mapping[str, str]) -> bytes:
 
 
 def answer(received: bytes) -> tuple[bytes, bytes]:
-    """What came over both of its streams.
-
-    Raises:
-        FastCgiError: the connection ended before the answer did.
-    """
-    streams = {_STDOUT: b"", _STDERR: b""}
-    ended = False
+    """What came over both of its streams. Raises FastCgiError if the connection ended before the answer did."""
+    streams: dict[int, bytes] = {}
     for kind, data in _records(received):
-        ended = ended or kind == _END
-        if kind in streams:
-            streams[kind] += data
-    if not ended:
+        streams[kind] = streams.get(kind, b"") + data
+    if _END not in streams:
         raise FastCgiError("the answer is not complete: was the worker ended, or is this no FastCGI?")
-    return streams[_STDOUT], streams[_STDERR]
+    return streams.get(_STDOUT, b""), streams.get(_STDERR, b"")
 
 
 def _records(received: bytes) -> Iterator[tuple[int, bytes]]:

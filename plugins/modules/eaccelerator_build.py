@@ -70,10 +70,8 @@ attributes:
   diff_mode:
     description: Shows no difference.
     support: none
-  platform:
-    description: Where it runs.
-    support: full
-    platforms: linux
+extends_documentation_fragment:
+  - lvs.ha_web.platform.linux
 """
 
 EXAMPLES = r"""
@@ -172,7 +170,6 @@ def _provide(given: Mapping[str, Any], check: bool, warn: Callable[[str], None])
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         {
             **{name: {"type": "str", "required": True} for name in ("archive", "sha256")},

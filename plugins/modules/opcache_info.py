@@ -55,7 +55,6 @@ status:
   description: The status that the script answered with.
   returned: success
   type: int
-  sample: 200
 answer:
   description: What the script printed. That of the role has the fields of its README.
   returned: success
@@ -70,7 +69,6 @@ from ansible_collections.lvs.ha_web.plugins.module_utils import _fastcgi
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         {
             "socket": {"type": "str", "required": True},

@@ -48,7 +48,6 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._users import WEB_USER
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         {
             "pools": {"type": "list", "elements": "dict", "required": True},

@@ -107,7 +107,6 @@ def take(node: Node, given: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def run(given: Mapping[str, Any], check_mode: bool) -> dict[str, Any]:
-    """Return the module's result."""
     step = given["step"]
     nodes = {name: Node(Application(**one)) for name, one in json.loads(given["applications"]).items()}
     others = dict(undeclared(HOMES, [*nodes, *given["declared"]]))
@@ -127,7 +126,6 @@ def run(given: Mapping[str, Any], check_mode: bool) -> dict[str, Any]:
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         {
             "step": {"type": "str", "choices": STEPS, "required": True},

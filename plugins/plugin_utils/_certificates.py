@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from ..module_utils._problems import Problem
-from ._nginx.model import Site, Tls
+from ._nginx.model import Site
 
 # ansible-core brings it along; only the environments in which ansible-test imports every plugin lack it.
 with suppress(ImportError):
@@ -43,19 +43,18 @@ class _UnusableError(Exception):
     """What is wrong, and the remedy."""
 
 
-def read(sites: Iterable[Site], now: datetime | None = None) -> tuple[list[Pair], list[Problem]]:
+def read(sites: Iterable[Site]) -> tuple[list[Pair], list[Problem]]:
     """Return the pairs of the sites whose certificates are not on the nodes already."""
     pairs, problems = [], []
     for site in sites:
         if site.tls is None or site.tls.remote or not (site.tls.certificate and site.tls.key):
             continue
         try:
-            pair, found = _pair(site, site.tls, now or datetime.now(timezone.utc))
+            text, found = _joined(site.tls.certificate, site.tls.key, site.server_names)
+            pairs.append(Pair(site.name, text))
         except _UnusableError as error:
-            problems.append(Problem(site.tls.item, *error.args))
-            continue
-        pairs.append(pair)
-        problems += found
+            found = [error.args]
+        problems += [Problem(site.tls.item, *one) for one in found]
     return pairs, problems
 
 
@@ -74,23 +73,18 @@ def lasts(pem: str, now: datetime) -> tuple[float | None, list[str]]:
 def against(item: str, certificate: str, key: str, names: Sequence[str]) -> list[Problem]:
     """Return what stands against a pair for these names, given as texts or as paths on the controller."""
     try:
-        return [Problem(item, *found) for found in _joined(certificate, key, names, datetime.now(timezone.utc))[1]]
+        return [Problem(item, *found) for found in _joined(certificate, key, names)[1]]
     except _UnusableError as error:
         return [Problem(item, *error.args)]
 
 
 def pair_and_chain(certificate: str, key: str) -> tuple[str, str]:
     """Return a valid pair as one text, and its certificates without the key."""
-    text, _found = _joined(certificate, key, (), datetime.now(timezone.utc))
+    text, _found = _joined(certificate, key, ())
     return text, "".join(f"{one}\n" for one in _CERTIFICATE.findall(text))
 
 
-def _pair(site: Site, tls: Tls, now: datetime) -> tuple[Pair, list[Problem]]:
-    text, found = _joined(tls.certificate, tls.key, site.server_names, now)
-    return Pair(site.name, text), [Problem(tls.item, *one) for one in found]
-
-
-def _joined(certificate: str, key: str, names: Sequence[str], now: datetime) -> tuple[str, list[tuple[str, str]]]:
+def _joined(certificate: str, key: str, names: Sequence[str]) -> tuple[str, list[tuple[str, str]]]:
     """Return a pair as one text, and what stands against it."""
     certificates = _content("certificate", certificate)
     key = _content("key", key)
@@ -110,7 +104,7 @@ def _joined(certificate: str, key: str, names: Sequence[str], now: datetime) -> 
         raise _UnusableError(
             "key is not a private key in PEM.", "Write the key that the certificate is for."
         ) from error
-    return f"{certificates.strip()}\n{key.strip()}\n", list(_against(names, chain, private, now))
+    return f"{certificates.strip()}\n{key.strip()}\n", list(_against(names, chain, private))
 
 
 @cache
@@ -138,10 +132,8 @@ def _content(what: str, value: str) -> str:
     return found
 
 
-def _against(
-    names: Sequence[str], chain: Sequence[x509.Certificate], private: Any, now: datetime
-) -> Iterator[tuple[str, str]]:
-    leaf = chain[0]
+def _against(names: Sequence[str], chain: Sequence[x509.Certificate], private: Any) -> Iterator[tuple[str, str]]:
+    leaf, now = chain[0], datetime.now(timezone.utc)
     if _public(leaf.public_key()) != _public(private.public_key()):
         yield (
             "certificate and key do not match.",

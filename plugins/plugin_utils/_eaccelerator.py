@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
-from ..module_utils._problems import Problem, report
+from ..module_utils._problems import report
 from ._fields import Entry, Problems, quote, quote_name, whole
 from ._inventory import plain
 from ._php import pools as _php
@@ -114,27 +114,26 @@ def eaccelerator_configuration(values: Mapping[str, Any], version: str) -> dict[
 
 
 def _read(values: Mapping[str, Any], version: Any) -> tuple[str, dict[str, Any]]:
-    chosen, problems = provider(values["provider"], str(version))
-    configuration: dict[str, Any] = {"provider": chosen}
+    problems = Problems()
+    chosen = _provider(problems, values["provider"], str(version))
     if chosen == "native":
-        configuration["ini"], found = native(values["settings"])
-        found += build_problems(values["native"]) if values.get("native") else []
+        configuration = {"ini": _native(problems, values["settings"])}
+        if values.get("native"):
+            _build(problems, values["native"])
     else:
-        made, found = compat(values)
-        configuration |= asdict(made)
-    problems += found
-    return report(problems, "the settings of eAccelerator", "nothing was changed") if problems else "", configuration
+        configuration = asdict(_compat(problems, values))
+    errors = report(problems.found, "the settings of eAccelerator", "nothing was changed") if problems.found else ""
+    return errors, {"provider": chosen, **configuration}
 
 
-def provider(wanted: Any, version: str) -> tuple[str, list[Problem]]:
-    """Return the provider for this version of PHP; if none fits, the wanted one and a problem.
+def _provider(problems: Problems, wanted: Any, version: str) -> str:
+    """Return the provider for this version of PHP; if none fits, the wanted one.
 
     An empty version means that the user's PHP does not answer. The build reports that.
     """
-    problems = Problems()
     chosen = problems.choice(_PROVIDER, "provider", wanted, PROVIDERS)
     if not version:
-        return "native", problems.found
+        return "native"
     numbers = tuple(whole(part) or 0 for part in version.split(".")[:2])
     original, fork, today = (5, 1) <= numbers <= (5, 3), (5, 4) <= numbers <= (5, 6), numbers >= (7, 4)
     remedies = {
@@ -153,15 +152,11 @@ def provider(wanted: Any, version: str) -> tuple[str, list[Problem]]:
         problems.add(_PROVIDER, f"no provider supports PHP {version}.", "Use PHP 5.1 to 5.3, or 7.4 or newer.")
     if chosen == "auto":
         chosen = "native" if original or fork else "compat"
-    return chosen, problems.found
+    return chosen
 
 
-def compat(values: Mapping[str, Any]) -> tuple[Compat, list[Problem]]:
-    """Read the role's variables by their names without eaccelerator_, and php, those of the role php without php_.
-
-    What is wrong is left out and reported.
-    """
-    problems = Problems()
+def _compat(problems: Problems, values: Mapping[str, Any]) -> Compat:
+    """Read the role's variables by their names without eaccelerator_, and php, those of the role php without php_."""
     made = Compat()
     settings = _entry(problems, values.get("settings"), refuse=True)
     pools, _reported_by_its_role = _php.read(values["php"])
@@ -177,34 +172,32 @@ def compat(values: Mapping[str, Any]) -> tuple[Compat, list[Problem]]:
         problems.add(
             "eaccelerator_native", "is for PHP 5, but the provider is compat.", "Remove it, or use provider native."
         )
-    return made, problems.found
+    return made
 
 
-def native(settings: Any) -> tuple[dict[str, str], list[Problem]]:
+def _native(problems: Problems, settings: Any) -> dict[str, str]:
     """The directives as eAccelerator itself reads them."""
-    problems = Problems()
     entry = _entry(problems, settings, refuse=False)
     found = {}
     for name, value in entry.values.items():
         if isinstance(value, (list, dict)) or not str(value).isprintable() or '"' in str(value):
             entry.problem(f"{name} is not one line.", "Write a word, a number or a boolean.")
         elif value is not None:
-            found[name] = str(int(value)) if isinstance(value, bool) else str(value)
+            found[name] = _shown(value)
     if entry.get("cache_dir"):
         entry.path("cache_dir", entry.get("cache_dir"))
     # In quotes PHP would take "on" for 0 in some of them.
-    found |= {name: _on(_switch(entry, name, True)) for name in _SWITCHES if name in found}
+    found |= {name: _shown(_switch(entry, name, True)) for name in _SWITCHES if name in found}
     if found.get("check_mtime") == "0" and found.get("shm_only") != "1" and not found.get("allowed_admin_path"):
         entry.problem(
             "without check_mtime old scripts are served from the disk, even after a restart, and nothing may clear it.",
             "Set shm_only: true, or allowed_admin_path to a script that calls eaccelerator_clear().",
         )
-    return found, problems.found
+    return found
 
 
-def build_problems(values: Mapping[str, Any]) -> list[Problem]:
-    """What is wrong with eaccelerator_native, as far as it shows without the node."""
-    problems = Problems()
+def _build(problems: Problems, values: Mapping[str, Any]) -> None:
+    """Check eaccelerator_native, as far as that is possible without the node."""
     entry = Entry(problems, "eaccelerator_native", values, NATIVE_KEYS)
     for name, (pattern, what) in _NEEDED.items():
         if entry.get(name):
@@ -215,7 +208,6 @@ def build_problems(values: Mapping[str, Any]) -> list[Problem]:
     entry.word("user")
     if not re.fullmatch(r"([0-9]\.[0-9]+)?", str(values.get("autoconf", ""))):
         entry.problem(f"autoconf {quote(values['autoconf'])} is not a version.", 'Write "2.69", or "" for the newest.')
-    return problems.found
 
 
 def _entry(problems: Problems, value: Any, *, refuse: bool) -> Entry:
@@ -298,19 +290,19 @@ def _translate(entry: Entry, made: Compat, several_users: bool) -> None:
     def becomes(name: str, value: Any, ini: Mapping[str, str] | None = None) -> None:
         made.ini.update(ini or {})
         text = ", ".join(f"{setting} = {wanted}" for setting, wanted in (ini or {}).items())
-        shown = str(int(value)) if isinstance(value, bool) else str(value)
-        made.directives.append(Directive(name, shown, text or _WITHOUT[name]))
+        made.directives.append(Directive(name, _shown(value), text or _WITHOUT[name]))
 
     enable, optimizer = _switch(entry, "enable", True), _switch(entry, "optimizer", True)
-    becomes("enable", enable, {"opcache.enable": _on(enable)})
+    becomes("enable", enable, {"opcache.enable": _shown(enable)})
     becomes("optimizer", optimizer, {} if optimizer else {"opcache.optimization_level": "0"})
     size = entry.integer("shm_size", (0, _MEGABYTES[1]), 0)
     if 0 < size < _MEGABYTES[0]:
         entry.problem(f"shm_size {size} is below OPcache's minimum.", f"Give it {_MEGABYTES[0]} (MB) or more, or 0.")
-    becomes("shm_size", size, _sizes(size, bool(made.prepends)))
+    keys = {"apc.shm_size": f"{size}M"} if made.prepends else {}
+    becomes("shm_size", size, {"opcache.memory_consumption": str(size), **keys} if size else {})
     check = _switch(entry, "check_mtime", True)
     fresh = {"opcache.revalidate_freq": "0"} if check else {}
-    becomes("check_mtime", check, {"opcache.validate_timestamps": _on(check), **fresh})
+    becomes("check_mtime", check, {"opcache.validate_timestamps": _shown(check), **fresh})
     made.excluded = list(_excluded(entry))
     becomes("filter", entry.get("filter", ""), {"opcache.blacklist_filename": BLACKLIST} if made.excluded else {})
     ttl = entry.integer("shm_ttl", (0, 10**8), 0)
@@ -345,14 +337,8 @@ _WITHOUT = {
 }
 
 
-def _sizes(size: int, keys: bool) -> dict[str, str]:
-    if not size:
-        return {}
-    return {"opcache.memory_consumption": str(size), **({"apc.shm_size": f"{size}M"} if keys else {})}
-
-
-def _on(value: bool) -> str:
-    return "1" if value else "0"
+def _shown(value: Any) -> str:
+    return str(int(value) if isinstance(value, bool) else value)
 
 
 def _switch(entry: Entry, name: str, default: bool) -> bool:
@@ -362,16 +348,14 @@ def _switch(entry: Entry, name: str, default: bool) -> bool:
 
 
 def _files(entry: Entry, made: Compat, several_users: bool) -> None:
-    for name in ("cache_dir", "log_file", "allowed_admin_path"):
-        if name in entry and entry.get(name) != "":
-            path = entry.path(name, entry.get(name))
-            if name == "cache_dir":
-                # Below it: what is made private must be nobody else's.
-                made.cache_dir = f"{path}/ha-web-eaccelerator" if path else ""
-            elif name == "log_file":
-                made.log_file = path
-            else:
-                made.admin_path = path or made.admin_path
+    def path(name: str) -> str:
+        return entry.path(name, entry.get(name)) if entry.get(name, "") != "" else ""
+
+    if cache := path("cache_dir"):
+        # Below it: what is made private must be nobody else's.
+        made.cache_dir = f"{cache}/ha-web-eaccelerator"
+    made.log_file = path("log_file")
+    made.admin_path = path("allowed_admin_path") or made.admin_path
     if made.cache_dir and several_users:
         entry.problem(
             "cache_dir while pools have several users: one could write what another runs.",
@@ -417,8 +401,7 @@ def _against(problems: Problems, made: Compat, entry: Entry, of_php: Mapping[str
         elif name:
             problems.add("php_settings", f"sets {setting}, and {_SETTINGS} {name}.", "Remove one of them.")
         else:
-            value = of_php[setting]
-            shown = _on(value) if isinstance(value, bool) else str(value)
+            shown = _shown(of_php[setting])
             written = f"{setting} = {made.ini.pop(setting)}"
             made.directives[:] = [
                 replace(one, becomes="php_settings: " + one.becomes.replace(written, f"{setting} = {shown}"))

@@ -78,11 +78,7 @@ def _give(folder: int, name: str, former: int, user: User) -> None:
 
 
 def has_files(folder: str, root: str = "") -> bool:
-    """Tell whether anything but empty folders is in it, as the owner of ``root`` sees it.
-
-    Raises:
-        OSError: it cannot be told.
-    """
+    """Tell whether anything but empty folders is in it, as the owner of ``root`` sees it. May raise OSError."""
     try:
         with acting_as(owner_of(os.lstat(root or folder))):
             return any(not one.is_dir(follow_symlinks=False) for one in _below(folder))

@@ -39,11 +39,7 @@ def _run(*command: str | Path, folder: Path | None = None, **environment: str) -
 
 
 class Php:
-    """The PHP of a php-config.
-
-    Raises:
-        RefusedError: there is none, or it cannot build extensions.
-    """
+    """The PHP of a php-config. Raises RefusedError if there is none, or it cannot build extensions."""
 
     def __init__(self, config: Path) -> None:
         self._config = config

@@ -64,11 +64,7 @@ def unfit(version: str, php: str) -> list[Problem]:
 
 
 class Source:
-    """An archive that was read and checked in memory.
-
-    Raises:
-        RefusedError: it has another checksum, or is not eAccelerator's.
-    """
+    """An archive, read in memory. Raises RefusedError if it has another checksum, or is not eAccelerator's."""
 
     def __init__(self, name: str, content: bytes, sha256: str) -> None:
         found = hashlib.sha256(content).hexdigest()
@@ -111,7 +107,6 @@ class Source:
         return version[1].decode()
 
     def unpack(self, folder: Path) -> None:
-        """Write its files into a folder."""
         for name, content in self._files.items():
             path = folder / name
             path.parent.mkdir(parents=True, exist_ok=True)

@@ -11,7 +11,7 @@ from typing import Any
 
 from .._application.model import is_below
 from .denials import ALL, FORBIDS, REWRITES, SCRIPTS
-from .search import LINK, UNFINISHED, Folder, Found, starts
+from .search import LINK, UNFINISHED, Folder, Found
 
 # What access and no_php take, and YAML without quotes.
 _PLAIN = re.compile(r"(/[A-Za-z0-9_.=@+~-]+)+")
@@ -31,7 +31,12 @@ class Site:
         self._nginx_files = None if nginx_files is None else [path.rstrip("/") for path in nginx_files]
 
     def folders(self) -> list[Folder]:
-        return starts(self.name, self._folders, [url for url in self._access if self._reaches_apache(url)])
+        """Return the document root and the aliases."""
+        closed = [url for url in self._access if self._reaches_apache(url)]
+        return [
+            Folder(self.name, url, path, (*closed, *(one for one in self._folders if not is_below(url, one))), url)
+            for url, path in self._folders.items()
+        ]
 
     def warnings(self, findings: Iterable[Found]) -> Iterator[str]:
         remedies: dict[str, list[str]] = {}

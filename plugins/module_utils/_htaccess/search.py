@@ -13,7 +13,7 @@ import signal
 import stat
 import threading
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import NamedTuple
@@ -154,11 +154,3 @@ def _read(path: str) -> str:
     """Without waiting for a FIFO, or reading a device."""
     with open(os.open(path, os.O_RDONLY | os.O_NONBLOCK), "rb") as file:
         return file.read(_LARGEST).decode(errors="replace") if stat.S_ISREG(os.fstat(file.fileno()).st_mode) else ""
-
-
-def starts(name: str, folders: Mapping[str, str], closed: Sequence[str]) -> list[Folder]:
-    """Return the document root and the aliases of a virtual host; ``folders`` has them by URL."""
-    return [
-        Folder(name, url, path, (*closed, *(other for other in folders if not is_below(url, other))), url)
-        for url, path in folders.items()
-    ]

@@ -5,8 +5,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from ...module_utils._problems import Problem
@@ -47,6 +47,8 @@ _OVERRIDE = re.compile(r"[A-Za-z]+(=[A-Za-z,]+)?( [A-Za-z]+(=[A-Za-z,]+)?)*")
 _MODULE = re.compile(r"[a-z0-9_]+")
 # What ss says of one listener: address and port, then who it is.
 _LISTENER = re.compile(r"^\S+\s+\S+\s+\S+\s+(?P<address>\S+):(?P<port>[0-9]+)\s+\S+(\s+(?P<who>.*))?$")
+# PHP-FPM's pools by their names; None where nobody declares any. The role php tells what is wrong with them.
+_Pools = Mapping[str, Mapping[str, Any]] | None
 
 
 @dataclass(frozen=True)
@@ -75,8 +77,8 @@ class VirtualHost:
     access: Sequence[Mapping[str, Any]]
     env: Mapping[str, str]
     raw: Sequence[str]
-    root_scripts_only: bool
-    access_only: Mapping[str, str]
+    root_scripts_only: bool = False
+    access_only: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def endpoint(self) -> str:
@@ -95,15 +97,16 @@ def read(values: Mapping[str, Any]) -> tuple[list[VirtualHost], list[Problem]]:
     storage and all others that applications write to; ``applications`` the names of those.
     """
     problems = Problems()
-    pools = _pools(values.get("pools"))
+    pools = None
+    if isinstance(values.get("pools"), list):
+        pools = {str(pool.get("name")): pool for pool in values["pools"] if isinstance(pool, dict)}
     port = problems.integer("apache_port", "", values.get("port"), PORTS, 8080)
     time = problems.integer("ha_web_request_time", "", values.get("request_time"), REQUEST_TIME, 60)
     # PHP-FPM looks at times every now and then.
     patience = time + 10 if time else REQUEST_TIME[1]
-    defaults = {"port": port, "document_root": "/var/www/html", "allow_override": "None", "php_timeout": patience}
-    for key in ("document_root", "allow_override"):
-        checked = Entry(problems, f"apache_{key}", {key: values.get(key)}, (key,))
-        defaults[key] = _root(checked) if key == "document_root" else _override(checked, "None")
+    root = _root(Entry(problems, "apache_document_root", values, values))
+    override = _override(Entry(problems, "apache_allow_override", values, values), "None")
+    defaults = {"port": port, "document_root": root, "allow_override": override, "php_timeout": patience}
     hosts: list[VirtualHost] = []
     if not values.get("virtual_hosts"):
         problems.add(_HOSTS, "no virtual hosts.", f"Write at least one: [{_EXAMPLE}].")
@@ -117,16 +120,6 @@ def read(values: Mapping[str, Any]) -> tuple[list[VirtualHost], list[Problem]]:
     _mpm(problems, values.get("mpm"), pools)
     _others(problems, values)
     return hosts, problems.found
-
-
-def obsolete(names: Collection[str]) -> Iterator[Problem]:
-    """Variables of earlier versions that somebody still sets."""
-    if "apache_php_socket" in names:
-        yield Problem(
-            "apache_php_socket",
-            "is no longer read.",
-            "Name the pool, apache_virtual_hosts: [{name: site, php_pool: www}], or write its key php_socket.",
-        )
 
 
 def taken(
@@ -169,17 +162,8 @@ def occupied(hosts: Sequence[VirtualHost], own: Mapping[str, int], found: str) -
 
 
 def _overlap(one: str, other: str) -> bool:
-    anybody = {"*", "::", "0.0.0.0"}
-    if one in anybody or other in anybody:
-        return True
-    return one == other
-
-
-def _pools(value: Any) -> dict[str, dict[str, Any]] | None:
-    """The pools by their names; None where nobody declares any. The role php tells what is wrong with them."""
-    if not isinstance(value, list):
-        return None
-    return {str(pool.get("name")): pool for pool in value if isinstance(pool, dict)}
+    anybody = ("*", "::", "0.0.0.0")
+    return one == other or one in anybody or other in anybody
 
 
 def _same(entry: Entry, host: VirtualHost, other: VirtualHost) -> None:
@@ -202,13 +186,7 @@ def _same(entry: Entry, host: VirtualHost, other: VirtualHost) -> None:
         )
 
 
-def _host(
-    entry: Entry,
-    name: str,
-    defaults: Mapping[str, Any],
-    pools: Mapping[str, Mapping[str, Any]] | None,
-    shares: Sequence[str],
-) -> VirtualHost:
+def _host(entry: Entry, name: str, defaults: Mapping[str, Any], pools: _Pools, shares: Sequence[str]) -> VirtualHost:
     pool, socket = _php(entry, pools)
     front = entry.match("front_controller", _URL, "a path below the document root", "Write /index.php.")
     if front and not socket:
@@ -236,8 +214,6 @@ def _host(
         access=_access(entry),
         env=_texts(entry, "env", _VARIABLE, "Write {APP_ENV: production}."),
         raw=_raw(entry),
-        root_scripts_only=False,
-        access_only={},
     )
 
 
@@ -257,7 +233,7 @@ def _alias(folders: Mapping[str, str], url: str) -> str:
     return next((alias for alias in folders if alias and f"{url}/".startswith(f"{alias}/")), "")
 
 
-def _php(entry: Entry, pools: Mapping[str, Mapping[str, Any]] | None) -> tuple[str, str]:
+def _php(entry: Entry, pools: _Pools) -> tuple[str, str]:
     """The name of the pool, and its socket."""
     if "php_socket" in entry:
         if "php_pool" in entry:
@@ -355,7 +331,7 @@ def mpm(value: Any) -> dict[str, int]:
     return {**numbers, "server_limit": servers * 2}
 
 
-def _mpm(problems: Problems, value: Any, pools: Mapping[str, Mapping[str, Any]] | None) -> None:
+def _mpm(problems: Problems, value: Any, pools: _Pools) -> None:
     if not isinstance(value, dict):
         problems.add("apache_mpm", "not a mapping.", "Write {max_request_workers: 300}.")
         return

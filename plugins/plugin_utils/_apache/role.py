@@ -13,12 +13,17 @@ from .._application import derived
 from .._fields import whole
 from .._inventory import plain
 from .._role import Role
-from .hosts import LOOPBACK, OWN_PORTS, VirtualHost, endpoint, mpm, obsolete, occupied, read, taken
+from .hosts import LOOPBACK, OWN_PORTS, VirtualHost, endpoint, mpm, occupied, read, taken
 
 # What the module htaccess_info is given: not env and the like, which may hold secrets.
 _SEARCHED = (
     *("name", "document_root", "php_socket", "no_php", "allow_override", "aliases", "access", "root_scripts_only"),
     "access_only",
+)
+_OBSOLETE = Problem(
+    "apache_php_socket",
+    "is no longer read.",
+    "Name the pool, apache_virtual_hosts: [{name: site, php_pool: www}], or write its key php_socket.",
 )
 
 
@@ -33,9 +38,9 @@ def configure(role: Role, listening: str = "") -> dict[str, Any]:
         "applications": [one.name for one in role.applications],
     }
     hosts, problems = read(values)
-    removed = [name for name in ["apache_php_socket"] if role.defines(name)]
+    obsolete = [_OBSOLETE] if role.defines(_OBSOLETE.item) else []
     return {
-        "errors": _errors(values, hosts, [*obsolete(removed), *problems], role.node.get("listeners", []), listening),
+        "errors": _errors(values, hosts, obsolete + problems, role.node.get("listeners", []), listening),
         **_configuration(values, hosts),
         "writable": values["shares"],
         "searched": [{key: getattr(host, key) for key in _SEARCHED} for host in hosts],
@@ -46,7 +51,8 @@ def apache_errors(
     values: Mapping[str, Any], removed: Sequence[str] = (), listeners: Sequence[Mapping[str, Any]] = (), found: str = ""
 ) -> str:
     hosts, problems = read(plain(values))
-    return _errors(values, hosts, [*obsolete(removed), *problems], plain(listeners), found)
+    obsolete = [_OBSOLETE] if _OBSOLETE.item in removed else []
+    return _errors(values, hosts, obsolete + problems, plain(listeners), found)
 
 
 def apache_configuration(values: Mapping[str, Any]) -> dict[str, Any]:

@@ -26,12 +26,7 @@ _GO_TO = "try_files /. @{};"
 _PRIVATE = r"~ ^/\.(bzr|env|git|hg|ht|svn)"
 # The first hidden name of a path, and so also what lies below it.
 _HIDDEN = "$hidden_file"
-_HIDDEN_FILE = {
-    "item": "",
-    "source": "$uri",
-    "variable": _HIDDEN,
-    "entries": [[text(rf"~(?s)^(?<hidden_path>.*?{HIDDEN}[^/]*)"), "$document_root$hidden_path"], ["default", '""']],
-}
+_HIDDEN_PATH = [text(rf"~(?s)^(?<hidden_path>.*?{HIDDEN}[^/]*)"), "$document_root$hidden_path"]
 _CHALLENGE = "^~ /.well-known/acme-challenge/"
 # In the location of /health: it would inherit what raw says of the whole site, or of all sites.
 _EXEMPT = (
@@ -58,27 +53,15 @@ _BARE_REQUEST = (
 _WHY = {STORAGE: "On shared storage, for which no worker of nginx waits.", "apache": "Apache's rules protect it."}
 
 
-def build(
-    declared: Declaration, certificates: Mapping[str, tuple[str, str]], served_by: str, http2_by_listen: bool
-) -> dict[str, Any]:
-    """Return zones, pools, maps and servers, and the files that they expect on the node.
+class Builder:
+    def __init__(self, declared: Declaration, paths: Mapping[str, str], host: str, http2_by_listen: bool) -> None:
+        """``declared`` is free of problems. ``paths`` has by site the file with certificate and key, unless remote.
 
-    Args:
-        declared: free of problems.
-        certificates: by site, the paths of certificate and key on the node.
-        served_by: the host's name for X-Served-By, or empty.
-        http2_by_listen: nginx before 1.25 has no directive of its own for it.
-    """
-    return _Builder(declared, certificates, served_by, http2_by_listen).build()
-
-
-class _Builder:
-    def __init__(
-        self, declared: Declaration, certificates: Mapping[str, tuple[str, str]], served_by: str, http2_by_listen: bool
-    ) -> None:
+        ``http2_by_listen`` is for nginx before 1.25, which has no directive of its own for it.
+        """
         self.declared = declared
-        self.certificates = certificates
-        self.served_by = served_by
+        self.paths = paths
+        self.served_by = host if declared.values["served_by"] else ""
         self.ssl = " ssl http2" if http2_by_listen and declared.values["http2"] else " ssl"
         self.http2 = ["http2 on;"] if declared.values["http2"] and not http2_by_listen else []
         self.pools = {pool.name: pool for pool in declared.pools}
@@ -88,21 +71,18 @@ class _Builder:
         self.defaults = declared.defaults()
 
     def build(self) -> dict[str, Any]:
+        """Return zones, pools, maps and servers, and the files that they expect on the node."""
         servers = [server for index, site in enumerate(self.declared.sites) for server in self._servers(index, site)]
         if self.declared.values["tls_reject_unknown"]:
             servers += self._rejecting()
         header_maps = [_header_map(name, value, variable) for (name, value), variable in self.own_headers.items()]
+        remote = [site.tls for site in self.declared.sites if site.tls and site.tls.remote]
         return {
             "zones": self.zones,
             "pools": [_upstream(pool) for pool in self.declared.pools],
-            "maps": [_HIDDEN_FILE, *self._twins(), *header_maps, *self.maps],
+            "maps": [_map("$uri", _HIDDEN, [_HIDDEN_PATH], '""'), *self._twins(), *header_maps, *self.maps],
             "servers": servers,
-            "remote": [
-                file
-                for site in self.declared.sites
-                if site.tls and site.tls.remote
-                for file in (site.tls.certificate, site.tls.key)
-            ],
+            "remote": [file for tls in remote for file in (tls.certificate, tls.key)],
         }
 
     # Servers
@@ -111,11 +91,9 @@ class _Builder:
         plain = self.declared.plain_ports(site)
         tls = site.tls.ports if site.tls else []
         if site.redirect:
-            target = site.redirect
+            target, redirecting = site.redirect, tls
             if target == "https":
-                port = tls[0]
-                target = "https://$host" + ("" if port == 443 else f":{port}")
-            redirecting = [] if site.redirect == "https" else tls
+                target, redirecting = "https://$host" + ("" if tls[0] == 443 else f":{tls[0]}"), []
             # Without a port nginx would take 80, unasked.
             if plain or redirecting:
                 yield self._server(site, plain, redirecting, self._redirecting(site, target))
@@ -134,9 +112,12 @@ class _Builder:
             for address in self.declared.listens(port)
         ]
         if site.server_names:
-            lines.append(f"server_name {' '.join(map(_server_name, site.server_names))};")
+            names = [text(name) if name.startswith("~") else name for name in site.server_names]
+            lines.append(f"server_name {' '.join(names)};")
         if tls and site.tls:
-            certificate, key = self.certificates[site.name]
+            certificate, key = site.tls.certificate, site.tls.key
+            if not site.tls.remote:
+                certificate = key = self.paths[site.name]
             lines += [*self.http2, f"ssl_certificate {certificate};", f"ssl_certificate_key {key};"]
             if site.tls.stapling:
                 lines += ["ssl_stapling on;", "ssl_stapling_verify on;"]
@@ -184,7 +165,7 @@ class _Builder:
                 lines.append(f"if (-e {file}) {{ return 503; }}")
             name = self.declared.values["health_pool"]
             if name:
-                lines += [*_BARE_REQUEST, *self._pass(self.pools[name], None)]
+                lines += [*_BARE_REQUEST, *self._pass(name)]
             else:
                 lines += ["default_type text/plain;", 'return 200 "ok\\n";']
             found.append(_location(f"= {HEALTH}", lines))
@@ -195,7 +176,7 @@ class _Builder:
         stored = Left(EVERYTHING, STORAGE) in self._left(site)
         return [
             *self._fixed(site),
-            _location(_CHALLENGE, self._pass(self.pools[STORAGE], None) if stored else ["try_files $uri =404;"]),
+            _location(_CHALLENGE, self._pass(STORAGE) if stored else ["try_files $uri =404;"]),
             _location("/", [f"return 301 {target}$request_uri;"]),
         ]
 
@@ -204,12 +185,11 @@ class _Builder:
         scripts = SCRIPT.replace("~*", "~* ", 1)
         zone = self._zone(f"site_{index}", settings.rate)
         limits = _limits(settings, zone)
-        expires = f"expires {settings.expires};" if settings.expires else self._expires()
-        files = [*limits, *([expires] if expires else [])]
+        files = [*limits, *self._expires(settings.expires)]
         by_apache = [(one, self._by_apache(one, site, limits)) for one in self._left(site)]
         if site.pool:
             files.append("try_files $uri @pool;")
-            passing = [*limits, *self._pass(self.pools[site.pool], settings, site.settings.read_timeout)]
+            passing = [*limits, *self._pass(site.pool, settings)]
         else:
             files += ["index index.html;", "try_files $uri $uri/ =404;"]
             passing = [*limits, "return 404;"]
@@ -221,12 +201,13 @@ class _Builder:
                 yield _location("@pool", passing)
             yield _location(scripts, passing, "Scripts are run, never shown.")
             return
-        yield _location("/", [_GO_TO.format(self._choice(index, site))])
+        choose = _GO_TO.format(self._choice(index, site))
+        yield _location("/", [choose])
         seen = set()
         for route in site.routes:
             if route.body_size and route.location not in seen:
                 seen.add(route.location)
-                lines = [f"client_max_body_size {route.body_size};", _GO_TO.format(self._first(index))]
+                lines = [f"client_max_body_size {route.body_size};", choose]
                 yield _location(_quoted(route.location), lines, item=route.item)
         for number in range(len(site.routes)):
             yield self._route(f"site_{index}", number, site, zone)
@@ -238,9 +219,7 @@ class _Builder:
     def _by_apache(self, left: Left, site: Site, limits: list[str]) -> list[str]:
         # Pages, which expire when the application says so, are there only where everything is.
         own = site.settings.expires if left.path != EVERYTHING else ""
-        expires = f"expires {own};" if own else self._expires()
-        passing = self._pass(self.pools[left.pool], site.settings, site.settings.read_timeout)
-        return [*limits, *([expires] if expires else []), *passing]
+        return [*limits, *self._expires(own), *self._pass(left.pool, site.settings)]
 
     def _route(self, name: str, number: int, site: Site, zone: str) -> dict[str, Any]:
         route, outer = site.routes[number], site.settings
@@ -264,40 +243,35 @@ class _Builder:
     def _act(self, action: Action, settings: Settings) -> list[str]:
         lines = [f"rewrite {text(f'(?s)^{action.strip}/?(.*)$')} /$1 break;"] if action.strip else []
         if action.kind == "pool":
-            return lines + self._pass(self.pools[action.value], settings, settings.read_timeout)
+            return lines + self._pass(action.value, settings)
         if action.kind == "root":
-            expires = [] if settings.expires else [one for one in [self._expires()] if one]
-            return [
-                *lines,
-                f"root {action.value};",
-                *expires,
-                "index index.html;",
-                "try_files $uri $uri/index.html =404;",
-            ]
+            lines += [f"root {action.value};", *([] if settings.expires else self._expires())]
+            return [*lines, "index index.html;", "try_files $uri $uri/index.html =404;"]
         if action.kind == "redirect":
             return [f"return {action.status} {action.value};"]
         if not action.value:
             return [f"return {action.status};"]
         return ["default_type text/plain;", f"return {action.status} {text(action.value)};"]
 
-    def _expires(self) -> str:
-        return "expires $expires_by_extension;" if self.declared.values["expires"] else ""
+    def _expires(self, own: str = "") -> list[str]:
+        time = own or ("$expires_by_extension" if self.declared.values["expires"] else "")
+        return [f"expires {time};"] if time else []
 
-    def _pass(self, pool: Pool, settings: Settings | None, read_timeout: str = "") -> list[str]:
-        upgrade = settings is not None and settings.websockets
-        twin = f"{pool.name}{TLS_TWIN}"
-        lines = [f"proxy_pass {f'${pool.name}' if twin in self.pools else f'http://{pool.name}'};"]
+    def _pass(self, name: str, settings: Settings | None = None) -> list[str]:
+        pool = self.pools[name]
+        upgrade, read_timeout = (settings.websockets, settings.read_timeout) if settings else (False, "")
+        lines = [f"proxy_pass ${name};" if f"{name}{TLS_TWIN}" in self.pools else f"proxy_pass http://{name};"]
         if upgrade:
             # They replace those of the level above, and must all be there.
             lines += PASSED
             lines += ["proxy_set_header Upgrade $http_upgrade;", "proxy_set_header Connection $connection_upgrade;"]
-        for name, value, usual in (
+        for kind, value, usual in (
             ("connect", pool.connect_timeout, "5s"),
             ("read", read_timeout or ("1h" if upgrade else pool.read_timeout), "60s"),
             ("send", pool.send_timeout, "60s"),
         ):
             if value != usual:
-                lines.append(f"proxy_{name}_timeout {value};")
+                lines.append(f"proxy_{kind}_timeout {value};")
         if pool.retry != ["error", "timeout"]:
             lines.append(f"proxy_next_upstream {' '.join(pool.retry)};")
         if pool.tries != 2:
@@ -327,36 +301,14 @@ class _Builder:
             otherwise = variables[number + 1][0] if number + 1 < len(site.routes) else rest
             for step, condition in enumerate(route.conditions):
                 met = variables[number][step + 1] if step + 1 < len(route.conditions) else f"route_{number}"
-                if condition.negated:
-                    met, unmet = otherwise, met
-                else:
-                    unmet = otherwise
-                entries = [[text(pattern), met] for pattern in condition.patterns]
-                self.maps.append(
-                    {
-                        "item": route.item if not step else "",
-                        "source": condition.variable,
-                        "variable": variables[number][step],
-                        "entries": [*entries, ["default", unmet]],
-                    }
-                )
-        self.maps.append(
-            {
-                "item": f"{site.item}, what no route takes",
-                "source": "$uri",
-                "variable": rest,
-                "entries": [
-                    *([text(one.expression), f"apache_{number}"] for number, one in enumerate(self._left(site))),
-                    [text(SCRIPT), "pool"],
-                    ["default", "files"],
-                ],
-            }
-        )
-        return self._first(index)
-
-    @staticmethod
-    def _first(index: int) -> str:
-        return f"$site_{index}_route_0"
+                matched, default = (otherwise, met) if condition.negated else (met, otherwise)
+                entries = [[text(pattern), matched] for pattern in condition.patterns]
+                item = "" if step else route.item
+                self.maps.append(_map(condition.variable, variables[number][step], entries, default, item))
+        entries = [[text(one.expression), f"apache_{number}"] for number, one in enumerate(self._left(site))]
+        entries.append([text(SCRIPT), "pool"])
+        self.maps.append(_map("$uri", rest, entries, "files", f"{site.item}, what no route takes"))
+        return variables[0][0]
 
     # Lines that several places need
 
@@ -369,8 +321,7 @@ class _Builder:
         if not stored:
             return _HIDDEN
         variable = f"{_HIDDEN}_{self.declared.sites.index(site)}"
-        entries = [[text(one.expression), '""'] for one in stored]
-        chosen = {"item": "", "source": "$uri", "variable": variable, "entries": [*entries, ["default", _HIDDEN]]}
+        chosen = _map("$uri", variable, [[text(one.expression), '""'] for one in stored], _HIDDEN)
         if chosen not in self.maps:
             self.maps.append(chosen)
         return variable
@@ -397,8 +348,7 @@ class _Builder:
         for name in self.pools:
             twin = f"{name}{TLS_TWIN}"
             if twin in self.pools:
-                entries = [["https", f"https://{twin}"], ["default", f"http://{name}"]]
-                yield {"item": "", "source": "$forwarded_proto", "variable": f"${name}", "entries": entries}
+                yield _map("$forwarded_proto", f"${name}", [["https", f"https://{twin}"]], f"http://{name}")
 
     def _zone(self, name: str, rate: str | None) -> str:
         if not rate:
@@ -414,12 +364,11 @@ def _header_map(name: str, value: str, variable: str) -> dict[str, Any]:
     source, key = f"$upstream_http_{name.lower().replace('-', '_')}", '""'
     if name.lower() == "strict-transport-security":
         source, key = f'"$https:{source}"', '"on:"'
-    return {
-        "item": "",
-        "source": source,
-        "variable": variable,
-        "entries": [[key, text(value)], ["default", '""']],
-    }
+    return _map(source, variable, [[key, text(value)]], '""')
+
+
+def _map(source: str, variable: str, entries: list[list[str]], default: str, item: str = "") -> dict[str, Any]:
+    return {"item": item, "source": source, "variable": variable, "entries": [*entries, ["default", default]]}
 
 
 def _quoted(expression: str) -> str:
@@ -442,10 +391,6 @@ def _limits(settings: Settings, zone: str) -> list[str]:
     if settings.connections:
         lines.append(f"limit_conn addresses {settings.connections};")
     return lines
-
-
-def _server_name(name: str) -> str:
-    return text(name) if name.startswith("~") else name
 
 
 def _upstream(pool: Pool) -> dict[str, Any]:

@@ -15,7 +15,7 @@ from .._role import role_file
 from . import fields
 from .model import Declaration, Listener
 from .pools import AddressOf, read_pools
-from .sites import EXPIRES, read_sites
+from .sites import read_sites
 
 # The role's variables without nginx_, and their values where a caller of the filters leaves them out.
 DEFAULTS: dict[str, Any] = {
@@ -48,7 +48,7 @@ def read(given: Mapping[str, Any], address_of: AddressOf) -> tuple[Declaration, 
     """What is wrong is left out, or the default, and reported."""
     problems = Problems()
     values = {**DEFAULTS, **given}
-    role = _Variables(problems, values)
+    role = _Variables(problems, "nginx", values, DEFAULTS)
     checked: dict[str, Any] = {
         "headers": fields.headers(problems, "nginx_headers", values["headers"]),
         "expires": _expires(role),
@@ -94,9 +94,6 @@ def read(given: Mapping[str, Any], address_of: AddressOf) -> tuple[Declaration, 
 class _Variables(Entry):
     """The variables of the role, whose item is their own name."""
 
-    def __init__(self, problems: Problems, values: Mapping[str, Any]) -> None:
-        super().__init__(problems, "nginx", values, DEFAULTS)
-
     def problem(self, message: str, remedy: str) -> None:
         key, _blank, rest = message.partition(" ")
         known = key.rstrip(":") in DEFAULTS
@@ -128,12 +125,10 @@ def _expires(role: Entry) -> dict[str, str]:
     entry = Entry(role.problems, "nginx_expires", role.mapping("expires"), role.mapping("expires"))
     found = {}
     for extension in entry.values:
-        if not _EXTENSION.fullmatch(extension):
+        if _EXTENSION.fullmatch(extension):
+            found[extension] = fields.expires(entry, extension, "off")
+        else:
             entry.problem(f"{quote(extension)} is not a file extension.", "Write it without the dot: css.")
-            continue
-        found[extension] = entry.match(
-            extension, EXPIRES, "a time", "Write 30d, 0 for always to ask, max, or off.", "off"
-        )
     return found
 
 

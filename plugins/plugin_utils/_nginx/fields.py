@@ -12,6 +12,7 @@ from .._fields import CORRECT, PORTS, Entry, Problems, escaped, paired, quote, w
 
 SIZE = re.compile(r"[0-9]{1,10}[kKmMgG]?")
 TIME = re.compile(r"[0-9]{1,9}(ms|[smhdwMy])?")
+EXPIRES = re.compile(r"off|epoch|max|-?[0-9]{1,9}[smhdwMy]?")
 RATE = re.compile(r"[1-9][0-9]{0,5}r/[sm]")
 # nginx takes what it does not understand of such a path for a parameter, a variable or a new directive.
 PATH = re.compile(r"/[^\s;{}\"'$\\]*")
@@ -32,6 +33,10 @@ def size(entry: Entry, key: str, default: str) -> str:
 
 def time(entry: Entry, key: str, default: str = "") -> str:
     return entry.match(key, TIME, "a time", "Write seconds, or 500ms, 30s, 10m, 12h, 30d.", default)
+
+
+def expires(entry: Entry, key: str, default: str = "") -> str:
+    return entry.match(key, EXPIRES, "a time", "Write 30d, 0 for always to ask, max, or off.", default)
 
 
 def path(entry: Entry, key: str, default: str = "") -> str:

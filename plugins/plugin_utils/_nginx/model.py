@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from typing import Any
 
 HEALTH = "/health"
@@ -131,7 +131,7 @@ class Declaration:
     listeners: list[Listener]
     extra_ports: list[int]
     trusted: list[str]
-    values: dict[str, Any] = field(default_factory=dict)
+    values: dict[str, Any]
 
     def tls_ports(self) -> list[int]:
         return list(dict.fromkeys(port for site in self.sites if site.tls for port in site.tls.ports))
@@ -150,13 +150,16 @@ class Declaration:
     def ports(self, site: Site) -> list[int]:
         return [*self.plain_ports(site), *(site.tls.ports if site.tls else [])]
 
+    def sites_by_port(self) -> dict[int, list[Site]]:
+        found: dict[int, list[Site]] = {}
+        for site in self.sites:
+            for port in self.ports(site):
+                found.setdefault(port, []).append(site)
+        return found
+
     def defaults(self) -> dict[int, Site]:
         """By port, who answers for unknown names: the site that says so, or else the first."""
-        found: dict[int, Site] = {}
-        for site in sorted(self.sites, key=lambda one: not one.default):
-            for port in self.ports(site):
-                found.setdefault(port, site)
-        return found
+        return {port: min(sites, key=lambda one: not one.default) for port, sites in self.sites_by_port().items()}
 
     def listens(self, port: int) -> list[str]:
         """The addresses of listen, one for each family."""

@@ -39,10 +39,8 @@ AddressOf = Callable[[str], str]
 
 def read_pools(problems: Problems, values: Mapping[str, Any], address_of: AddressOf) -> list[Pool]:
     """The pools of Apache exist unless others of their names are declared."""
-    found = []
-    for name, entry in entries(problems, "nginx_pools", values["pools"], POOL_KEYS, _EXAMPLE):
-        if name:
-            found.append(_pool(name, entry, address_of))
+    named = entries(problems, "nginx_pools", values["pools"], POOL_KEYS, _EXAMPLE)
+    found = [_pool(name, entry, address_of) for name, entry in named if name]
     declared = {pool.name for pool in found}
     ours = [
         _pool(name, Entry(problems, item, given, POOL_KEYS), address_of)
@@ -54,20 +52,14 @@ def read_pools(problems: Problems, values: Mapping[str, Any], address_of: Addres
 
 def _of_apache(problems: Problems, values: Mapping[str, Any]) -> Iterator[tuple[str, str, dict[str, Any]]]:
     """Name, variable and keys of each pool that is Apache on this host."""
-    numbers = {
-        key: problems.integer(f"nginx_{key}", "", values[key], limits, default)
-        for key, limits, default in (
-            ("apache_port", PORTS, 8080),
-            ("apache_tls_port", (0, PORTS[1]), 0),
-            ("apache_health_port", (0, PORTS[1]), 0),
-            ("apache_connections", (0, 65535), 0),
-        )
-    }
-    site, most = f"127.0.0.1:{numbers['apache_port']}", numbers["apache_connections"]
+    plain = problems.integer("nginx_apache_port", "", values["apache_port"], PORTS, 8080)
+    tls = problems.integer("nginx_apache_tls_port", "", values["apache_tls_port"], (0, PORTS[1]), 0)
+    health = problems.integer("nginx_apache_health_port", "", values["apache_health_port"], (0, PORTS[1]), 0)
+    most = problems.integer("nginx_apache_connections", "", values["apache_connections"], (0, 65535), 0)
     # PHP ends a request that takes too long, and Apache tells it 10 s later at the latest.
     time = problems.integer("ha_web_request_time", "", values["request_time"], REQUEST_TIME, 60)
     patience = {"read_timeout": f"{time + 20}s" if time else "1d"}
-    for suffix, port in ("", numbers["apache_port"]), (TLS_TWIN, numbers["apache_tls_port"]):
+    for suffix, port in ("", plain), (TLS_TWIN, tls):
         if port:
             server = {"server": f"127.0.0.1:{port}", "max_conns": most}
             yield f"apache{suffix}", f"nginx_apache{suffix}_port", {"servers": [server], **patience}
@@ -76,8 +68,7 @@ def _of_apache(problems: Problems, values: Mapping[str, Any]) -> Iterator[tuple[
                 waiting = {**server, "max_conns": -(-most // 2)}
                 yield f"{STORAGE}{suffix}", "nginx_shares", {"servers": [waiting], **patience}
     # An Apache of somebody else, or of an earlier release, answers at its one port.
-    health = numbers["apache_health_port"]
-    servers: list[dict[str, Any]] = [{"server": site, "max_fails": 0, "backup": bool(health)}]
+    servers: list[dict[str, Any]] = [{"server": f"127.0.0.1:{plain}", "max_fails": 0, "backup": bool(health)}]
     if health:
         servers.insert(0, {"server": f"127.0.0.1:{health}", "max_fails": 0})
     yield "apache_health", "nginx_apache_health_port", {"servers": servers, "retry": ["error", "http_403", "http_404"]}

@@ -17,7 +17,7 @@ from .._fields import Problems
 from .._inventory import inventory, plain
 from .._role import Role
 from . import declaration, rules
-from .configuration import build
+from .configuration import Builder
 from .layout import lines
 from .model import Declaration
 from .sites import tls_ports
@@ -153,9 +153,5 @@ def _files(pairs: Sequence[Pair]) -> list[dict[str, str]]:
 
 
 def _configuration(declared: Declaration, pairs: Sequence[Pair], host: str, http2_by_listen: bool) -> dict[str, Any]:
-    files = {pair.site: (pair.path, pair.path) for pair in pairs}
-    for site in declared.sites:
-        if site.tls and site.tls.remote:
-            files[site.name] = site.tls.certificate, site.tls.key
-    parts = build(declared, files, host if declared.values["served_by"] else "", http2_by_listen)
+    parts = Builder(declared, {pair.site: pair.path for pair in pairs}, host, http2_by_listen).build()
     return {**parts, "lines": lines(declared, parts)}

@@ -6,8 +6,7 @@ from __future__ import annotations
 
 import ipaddress
 import re
-from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from fnmatch import fnmatchcase
 
@@ -38,12 +37,8 @@ def names_differ(declared: Declaration) -> Iterator[Problem]:
 def pools_exist(declared: Declaration) -> Iterator[Problem]:
     known = [pool.name for pool in declared.pools]
     used = [(site.item, site.pool) for site in declared.sites]
-    used += [
-        (route.item, route.action.value)
-        for site in declared.sites
-        for route in site.routes
-        if route.action.kind == "pool"
-    ]
+    for site in declared.sites:
+        used += [(route.item, route.action.value) for route in site.routes if route.action.kind == "pool"]
     used.append(("nginx_health_pool", str(declared.values["health_pool"])))
     for item, pool in used:
         if pool and pool not in known:
@@ -63,7 +58,7 @@ def ports_are_reached(declared: Declaration) -> Iterator[Problem]:
                     f"port {port} belongs to no virtual service of this host.",
                     f"Declare the service, or write nginx_extra_ports: [{port}], and open it in your firewall.",
                 )
-    served = {port for site in declared.sites for port in declared.ports(site)}
+    served = declared.sites_by_port()
     for port in known:
         if port not in served and declared.sites:
             yield Problem(
@@ -88,28 +83,22 @@ def ports_are_of_one_kind(declared: Declaration) -> Iterator[Problem]:
 
 
 def server_names_are_of_one_site(declared: Declaration) -> Iterator[Problem]:
-    for port, sites in _by_port(declared):
+    for port, sites in declared.sites_by_port().items():
         seen: dict[str, Site] = {}
         for site in sites:
             # Without names it serves what is left, which only one can.
             for name in site.server_names or [""]:
                 first = seen.setdefault(name, site)
                 if first is not site and name:
-                    yield Problem(
-                        site.item,
-                        f"server name {name} on port {port} is also used by {first.item}.",
-                        "Remove one of them.",
-                    )
+                    message = f"server name {name} on port {port} is also used by {first.item}."
+                    yield Problem(site.item, message, "Remove one of them.")
                 elif first is not site:
-                    yield Problem(
-                        site.item,
-                        f"has no server names on port {port}, like {first.item}.",
-                        "Write server_names: [...].",
-                    )
+                    message = f"has no server names on port {port}, like {first.item}."
+                    yield Problem(site.item, message, "Write server_names: [...].")
 
 
 def one_default(declared: Declaration) -> Iterator[Problem]:
-    for port, sites in _by_port(declared):
+    for port, sites in declared.sites_by_port().items():
         marked = [site for site in sites if site.default]
         for site in marked[1:]:
             yield Problem(site.item, f"is a second default on port {port}.", f"Keep default only in {marked[0].item}.")
@@ -117,9 +106,7 @@ def one_default(declared: Declaration) -> Iterator[Problem]:
 
 def loopback_is_free(declared: Declaration) -> Iterator[Problem]:
     """nginx would find out only at the reload, and go on with its old configuration."""
-    heard = {port for site in declared.sites for port in declared.ports(site)} | {
-        listener.port for listener in declared.listeners
-    }
+    heard = {*declared.sites_by_port(), *(listener.port for listener in declared.listeners)}
     for port, item in _on_loopback(declared).items():
         if port in heard:
             yield Problem(
@@ -155,16 +142,13 @@ def settings_have_a_meaning(declared: Declaration) -> Iterator[Problem]:
     for site in declared.sites:
         for route in site.routes:
             settings = route.settings
-            wrong = [
-                key
-                for key, given in (
-                    ("cache", settings.cache),
-                    ("websockets", settings.websockets),
-                    ("read_timeout", settings.read_timeout),
-                    ("buffering", not settings.buffering),
-                )
-                if given and route.action.kind != "pool"
-            ]
+            for_pools = {
+                "cache": settings.cache,
+                "websockets": settings.websockets,
+                "read_timeout": settings.read_timeout,
+                "buffering": not settings.buffering,
+            }
+            wrong = [key for key, given in for_pools.items() if given and route.action.kind != "pool"]
             if settings.websockets and settings.cache:
                 wrong.append("cache")
             for key in wrong:
@@ -217,14 +201,6 @@ def _on_loopback(declared: Declaration) -> dict[int, str]:
             if server.host and ipaddress.ip_address(server.host).is_loopback:
                 found.setdefault(server.port, pool.item)
     return found
-
-
-def _by_port(declared: Declaration) -> Iterable[tuple[int, Sequence[Site]]]:
-    found: dict[int, list[Site]] = defaultdict(list)
-    for site in declared.sites:
-        for port in declared.ports(site):
-            found[port].append(site)
-    return found.items()
 
 
 RULES: tuple[Callable[[Declaration], Iterable[Problem]], ...] = (

@@ -34,7 +34,6 @@ SERVER_NAME = re.compile(r"(\*\.)?[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+)*(\.\*)?|~\S+|
 URL = re.compile(r"https?://[^\s;{}\"'\\]+")
 TARGET = re.compile(r"(https?://|/)[^\s;{}\"'\\]*")
 METHOD = re.compile(r"[A-Z]+")
-EXPIRES = re.compile(r"off|epoch|max|-?[0-9]{1,9}[smhdwMy]?")
 # They are run, never shown.
 SCRIPT = r"~*\.(php|phar|phtml)(/|\z)"
 # Their files are nobody's business; where there is none, it is an address like any other.
@@ -49,7 +48,7 @@ def read_sites(problems: Problems, value: Any, document_root: Any, body_size: An
     sites = [
         _site(name, entry, root, largest) for name, entry in entries(problems, "nginx_sites", value, SITE_KEYS, example)
     ]
-    if not sites and isinstance(value, list) and not value:
+    if value == []:
         problems.add("nginx_sites", "no sites.", f"Write {example}, or remove it for the default.")
     return sites
 
@@ -73,11 +72,7 @@ def _site(name: str, entry: Entry, root: str, body_size: str) -> Site:
     for one in sorted({one for one in names if names.count(one) > 1}):
         entry.problem(f"server name {one} is listed twice.", "Remove one.")
     tls = _tls(entry) if "tls" in entry else None
-    pool = (
-        ""
-        if entry.values.get("pool") is False
-        else entry.match("pool", re.compile(r"\S+"), "a pool", CORRECT, "apache")
-    )
+    pool = "" if entry.get("pool") is False else _pool(entry)
     size = fields.size(entry, "body_size", body_size)
     own = fields.path(entry, "root", root)
     return Site(
@@ -97,6 +92,10 @@ def _site(name: str, entry: Entry, root: str, body_size: str) -> Site:
     )
 
 
+def _pool(entry: Entry) -> str:
+    return entry.match("pool", re.compile(r"\S+"), "a pool", CORRECT, "apache")
+
+
 def _redirect(entry: Entry, tls: Tls | None) -> str:
     """Empty for none, https, or the beginning of the URL."""
     value = entry.values.get("redirect")
@@ -112,7 +111,7 @@ def _redirect(entry: Entry, tls: Tls | None) -> str:
     return found.rstrip("/")
 
 
-def _tls(entry: Entry) -> Tls | None:
+def _tls(entry: Entry) -> Tls:
     one = Entry(entry.problems, f"{entry.item}, tls", entry.mapping("tls"), TLS_KEYS)
     for key in ("certificate", "key"):
         if not isinstance(one.get(key), str):
@@ -141,15 +140,9 @@ def _tls(entry: Entry) -> Tls | None:
 
 
 def _settings(entry: Entry) -> Settings:
-    given = entry.values.get("rate")
-    rate = (
-        "" if given is False else entry.match("rate", fields.RATE, "a rate", "Write 10r/s or 30r/m, or false.") or None
-    )
-    expires = (
-        "off"
-        if entry.values.get("expires") is False
-        else entry.match("expires", EXPIRES, "a time", "Write 30d, 0 for always to ask, max, or off.")
-    )
+    remedy = "Write 10r/s or 30r/m, or false."
+    rate = "" if entry.get("rate") is False else entry.match("rate", fields.RATE, "a rate", remedy) or None
+    expires = "off" if entry.get("expires") is False else fields.expires(entry, "expires")
     return Settings(
         headers=fields.headers(entry.problems, entry.item, entry.get("headers", {})),
         rate=rate,
@@ -279,8 +272,7 @@ def _action(entry: Entry, prefix: str) -> Action:
     if "status" in entry and kind not in ("return", "redirect"):
         entry.problem(f"status with {kind}.", "Remove it.")
     if kind == "pool":
-        name = entry.match("pool", re.compile(r"\S+"), "a pool", CORRECT, "apache")
-        return Action("pool", name, strip=prefix if strip else "")
+        return Action("pool", _pool(entry), strip=prefix if strip else "")
     if kind in ("root", "alias"):
         return Action("root", fields.path(entry, kind, "/nonexistent"), strip=prefix if kind == "alias" else "")
     if kind == "redirect":

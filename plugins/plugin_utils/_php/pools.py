@@ -76,6 +76,7 @@ _SETTING = re.compile(r"[A-Za-z_][A-Za-z0-9_.-]*")
 _DIRECTIVE = re.compile(r"[a-z_.]+(\[[A-Za-z0-9_.-]+\])?")
 _VARIABLE = re.compile(r"[A-Za-z_][A-Za-z0-9_]*")
 _HOST = re.compile(r"[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?")
+_SERVER = re.compile(r"(?P<host>\[[0-9a-fA-F:.]+\]|[^\[\]:]+)(:(?P<port>[0-9]{1,5}))?")
 _VERSION = re.compile(r"[0-9]+\.[0-9]+")
 _VALIDATION = "opcache.validate_permission"
 _OFF = ("0", "off", "no", "false", "none", "null", "")
@@ -236,8 +237,8 @@ def _pool(entry: Entry, name: str, sessions: Sessions, time: int) -> Pool:
     owner = entry.match("socket_owner", _USER, "the name of a user", remedy, WEB_USER)
     if "root" in (user, group):
         entry.problem("would run as root.", "Choose an unprivileged user, such as ha-" + (name or "api") + ".")
-    numbers = {key: entry.integer(key, (1, 65533), 0) or None for key in ("uid", "gid")}
-    if sessions.store == "shared" and user != WEB_USER and not numbers["uid"]:
+    uid, gid = (entry.integer(key, (1, 65533), 0) or None for key in ("uid", "gid"))
+    if sessions.store == "shared" and user != WEB_USER and not uid:
         entry.problem(
             f"sessions are shared, but user {user} has no fixed uid.",
             "Set uid, the same on all web servers: shared storage identifies users by number.",
@@ -264,8 +265,7 @@ def _pool(entry: Entry, name: str, sessions: Sessions, time: int) -> Pool:
         "ping.path": PING_PATH,
         "ping.response": "ok",
     }
-    status = _path(entry, "status_path", f"/php-status-{name}")
-    if status:
+    if entry.get("status_path") is not False and (status := _path(entry, "status_path", f"/php-status-{name}")):
         values["pm.status_path"] = status
     if slow:
         values |= {"request_slowlog_timeout": f"{slow}s", "slowlog": LOG.format(name=name, kind="slow")}
@@ -278,8 +278,7 @@ def _pool(entry: Entry, name: str, sessions: Sessions, time: int) -> Pool:
     values |= _php(entry, name, sessions, path, terminate)
     values |= _further(entry)
     include = f"{EACCELERATOR_POOLS}/{name}.conf" if entry.boolean("eaccelerator_api", False) else ""
-    ids, minutes = (numbers["uid"], numbers["gid"]), _session_minutes(values)
-    return Pool(name, user, group, *ids, socket, children, path, minutes, include, values)
+    return Pool(name, user, group, uid, gid, socket, children, path, _session_minutes(values), include, values)
 
 
 def _manager(entry: Entry) -> tuple[int, dict[str, str]]:
@@ -364,10 +363,7 @@ def _further(entry: Entry) -> dict[str, str]:
 
 
 def _path(entry: Entry, key: str, default: str) -> str:
-    value = entry.get(key, default)
-    if key == "status_path" and value is False:
-        return ""
-    return _absolute(entry, key, value) if key in entry else default
+    return _absolute(entry, key, entry.get(key)) if key in entry else default
 
 
 def _absolute(entry: Entry, key: str, value: Any) -> str:
@@ -393,7 +389,7 @@ def _sessions(problems: Problems, value: Any) -> Sessions:
     return Sessions(
         store=store,
         lifetime=entry.integer("lifetime", (60, 10**8), 1440),
-        path=_absolute(entry, "path", entry.get("path", local)) or local,
+        path=_path(entry, "path", local) or local,
         servers=servers,
         user=user,
         # Not told where it is wrong: it is a secret.
@@ -416,8 +412,7 @@ def _servers(entry: Entry, store: str) -> list[str]:
         )
     servers = []
     for one in written:
-        server = _server(one, port)
-        if server:
+        if server := _server(one, port):
             servers.append(server)
         else:
             entry.problem(f"{key} {quote(one)} is not a server.", f"Write HOST or HOST:{port}; [2001:db8::1]:{port}.")
@@ -426,13 +421,11 @@ def _servers(entry: Entry, store: str) -> list[str]:
 
 def _server(value: Any, port: int) -> str:
     """The server with its port, or an empty string."""
-    found = re.fullmatch(
-        r"(?P<host>\[[0-9a-fA-F:.]+\]|[^\[\]:]+)(:(?P<port>[0-9]{1,5}))?", value if isinstance(value, str) else ""
-    )
+    found = _SERVER.fullmatch(value) if isinstance(value, str) else None
     if not found:
         return ""
-    host, number = found["host"], whole(found["port"] or str(port))
-    if number is None or not PORTS[0] <= number <= PORTS[1]:
+    host, number = found["host"], int(found["port"] or port)
+    if not PORTS[0] <= number <= PORTS[1]:
         return ""
     if host.startswith("["):
         try:
@@ -462,8 +455,7 @@ def _session_settings(sessions: Sessions, pool: str, path: str, terminate: int) 
     prefix = f"ha-web:{pool}:"
     if sessions.store == "memcached":
         # Each wait is twice the one before, up to a second: few of them, for a silent server costs its time at each.
-        waits = [50, 100, 200, 400, 800]
-        waits += [1000] * (sessions.lock_wait - 1)
+        waits = [50, 100, 200, 400, 800] + [1000] * (sessions.lock_wait - 1)
         return {
             "session.save_handler": "memcached",
             "session.save_path": ",".join(sessions.servers),

@@ -15,6 +15,7 @@ from tempfile import TemporaryFile
 from typing import IO
 from urllib.parse import unquote
 
+from ...module_utils._application.disk import remove
 from ...module_utils._application.model import ReleaseError
 from .._application.declaration import TWO_SERVERS, TWO_SERVERS_PROBLEM
 from .limits import Tally
@@ -101,10 +102,7 @@ class _Git:
         if submodules:
             self._clone_submodules(folder)
         for path in ignored:
-            if path.is_dir() and not path.is_symlink():
-                shutil.rmtree(path)
-            else:
-                path.unlink(missing_ok=True)
+            remove(path)
         for path, wanted in submodules.items():
             if (path / ".git").exists():
                 self.export(path, wanted)

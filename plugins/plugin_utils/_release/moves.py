@@ -29,11 +29,7 @@ class _Folder(NamedTuple):
 
 
 def moves(applications: Sequence[Application], seen: Seen) -> dict[str, list[Move]]:
-    """Return by application the moves into its folders.
-
-    Raises:
-        ReleaseError: it cannot be told which folder follows which.
-    """
+    """Return by application the moves into its folders. Refuse where it is unclear which folder follows which."""
     declared = {one.name: one for one in applications}
     new = [one.name for one in applications if not any(said["in_service"] for said in seen[one.name])]
     coming = [folder for one in applications for folder in _coming(one, seen[one.name])]

@@ -49,11 +49,7 @@ class Plan:
 def plan(
     application: Application, wanted: str, seen: Seen, hosts: Sequence[str], folder: Path, *, moves: Sequence[Move] = ()
 ) -> Plan:
-    """Plan for ``hosts``; ``wanted`` is same, new or former. The source is packed into ``folder`` where it is needed.
-
-    Raises:
-        ReleaseError: it cannot be done.
-    """
+    """Plan for ``hosts``; ``wanted`` is same, new or former. The source is packed into ``folder`` if needed."""
     right = _right(seen)
     _refuse(application, wanted, {host: seen[host] for host in hosts}, right["release"])
     bare = [host for host in hosts if not seen[host]["release"]]
@@ -101,11 +97,7 @@ def findings(name: str, seen: Seen, host: str) -> Iterator[dict[str, str]]:
 
 
 def agreed(moves: Sequence[Move], wanted: str, copy: bool | None, absent: Sequence[str]) -> Sequence[Move]:
-    """Return the moves, if the operator has said to ``copy`` and no web server is ``absent``.
-
-    Raises:
-        ReleaseError: the files would be left behind.
-    """
+    """Return the moves, if the operator has said to ``copy`` and no web server is ``absent``; else refuse."""
     if not moves:
         return []
     places = "; ".join(f"{one.path} would be {one.target}, and its files are in {one.source}" for one in moves)

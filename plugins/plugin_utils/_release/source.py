@@ -39,23 +39,16 @@ class Packed(NamedTuple):
 
 
 def pack(application: Application, into: Path) -> Packed:
-    """Read all of the source, and write the archive into a folder.
-
-    Raises:
-        ReleaseError: it is no release.
-    """
+    """Read all of the source, and write the archive into a folder. Raise ReleaseError if it is no release."""
     try:
         with TemporaryDirectory(dir=into) as work:
             return _pack(application, _folder(application, Path(work)).resolve(), into)
     except ReleaseError as error:
-        raise _refusal(application, str(error)) from None
+        words = str(error)
     except (*archives.DAMAGED, OSError) as error:
         remedy = "Correct that." if getattr(error, "errno", None) else "Fetch or pack it again."
-        raise _refusal(application, f"cannot be read: {str(error)[:500].rstrip('.')}. {remedy}") from None
-
-
-def _refusal(application: Application, words: str) -> ReleaseError:
-    return ReleaseError(f"source {masked(application.source)} {masked(words)}")
+        words = f"cannot be read: {str(error)[:500].rstrip('.')}. {remedy}"
+    raise ReleaseError(f"source {masked(application.source)} {masked(words)}")
 
 
 def _folder(application: Application, work: Path) -> Path:
