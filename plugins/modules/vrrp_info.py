@@ -8,15 +8,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: vrrp_info
-short_description: Listen for routers that speak VRRP
+short_description: Listen for VRRP adverts
 version_added: 0.2.0
 author:
   - The lvs.ha_web authors (@lvs)
 description:
   - Listens on an interface of the host for VRRP adverts of version 2 and 3, over IPv4 and IPv6, sent by multicast or to
     the host itself, and returns who sent them.
-  - Two virtual routers with the same id on one network take each other for one; this finds the other before it does
-    harm.
+  - Use it to find out whether a VRID is free. Two virtual routers with the same VRID on one network conflict.
   - Adverts by unicast between other hosts are not heard.
 requirements:
   - Linux on the host; root, or CAP_NET_RAW over the network namespace
@@ -28,7 +27,7 @@ options:
   seconds:
     description:
       - How long to listen.
-      - The default hears a router that speaks once in a second, which is what most do, three times.
+      - The default hears three adverts of a router with the usual interval of one second.
     type: float
     default: 3.5
 extends_documentation_fragment:
@@ -42,14 +41,14 @@ EXAMPLES = r"""
     interface: eth0
   register: lvs1_vrrp
 
-- name: Stop where the id is taken
+- name: Check that the VRID is free
   ansible.builtin.assert:
     that: 51 not in lvs1_vrrp.speakers | map(attribute='vrid')
 """
 
 RETURN = r"""
 speakers:
-  description: Who was heard, in a fixed order; one entry for each sender and virtual router.
+  description: The senders, in a fixed order; one entry for each sender and virtual router.
   returned: success
   type: list
   elements: dict

@@ -58,7 +58,7 @@ def _router(router: Values) -> dict[str, Any]:
 
 def _own_router(topology: Values, router: Values) -> dict[str, Any]:
     """``settings`` changes with all that its hosts must agree on. Routers of a sync group have one master."""
-    group = next((one["routers"] for one in topology["sync_groups"] if router["name"] in one["routers"]), [])
+    group = [name for one in topology["sync_groups"] if router["name"] in one["routers"] for name in one["routers"]]
     members = router["members"].values()
     agreed = [
         *(str(router[key]) for key in ("vrid", "version", "mode", "advert_int_s", "authentication")),

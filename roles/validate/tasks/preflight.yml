@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Check the topology the inventory declares
+- name: Check the inventory for errors
   ansible.builtin.assert:
     that: __validate_errors | length == 0
     fail_msg: "{{ __validate_errors }}"
@@ -15,7 +15,7 @@
   # A password of VRRP may stand in it.
   no_log: true
 
-- name: Give each host that of its own cluster, where there are several
+- name: Publish the topologies of further clusters to their hosts
   ansible.builtin.set_fact:
     "{{ __validate_fact }}": "{{ __validate_member.0 }}"
   delegate_to: "{{ __validate_member.1 | default(inventory_hostname) }}"

@@ -86,7 +86,7 @@ def _check(problems: Problems, item: str, value: Any, usual: str, number: str = 
     if isinstance(value, str):
         value = {"path" if value.startswith("/") else "type": value}
     if not isinstance(value, dict):
-        problems.add(item, f"check{number} is not a mapping.", "Write check: {type: tcp}, for one.")
+        problems.add(item, f"check{number} is not a mapping.", "Write check: {type: tcp}, for example.")
         return DEFAULT_CHECK
     label = f"{item}, check{number}"
     unsaid = usual if value.keys() <= set(_TIMES) else DEFAULT_CHECK.type
@@ -141,7 +141,7 @@ def _web(entry: Entry) -> dict[str, Any]:
 def _url(problems: Problems, item: str, value: Any, index: int) -> Url:
     label = f"{item}, URL {index}"
     if not isinstance(value, dict):
-        problems.add(label, f"{quote(value)} is not a mapping.", "Write {path: /health}, for one.")
+        problems.add(label, f"{quote(value)} is not a mapping.", "Write {path: /health}, for example.")
         return DEFAULT_URL
     entry = Entry(problems, label, value, _URL_KEYS)
     return replace(_read_url(entry), virtual_host=read_virtual_host(entry))

@@ -46,7 +46,7 @@ def read_ports(entry: Entry) -> list[int]:
     if not found or not all(found):
         remedy = "Write ports: [80], each 1 to 65535."
         if any("/" in word for word in words):
-            remedy = "Write the protocol apart: ports: [53], protocol: udp."
+            remedy = "Write the protocol separately: ports: [53], protocol: udp."
         elif any(":" in word for word in words):
             remedy = 'Write the ports of clients here. For another inside: forwarding: nat, real_servers: ["web:8000"].'
         elif any(re.fullmatch(r"[0-9]+-[0-9]+|all|any|\*", word) for word in words):

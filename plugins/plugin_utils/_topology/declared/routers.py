@@ -252,7 +252,7 @@ def _authentication(entry: Entry, version: int) -> str:
         return ""
     if len(value) > LONGEST_PASSWORD:
         entry.problem(
-            f"authentication is longer than {LONGEST_PASSWORD} characters.", "Shorten it: VRRP carries no more."
+            f"authentication is longer than {LONGEST_PASSWORD} characters.", "Shorten it: VRRP allows no more."
         )
         return ""
     return value
@@ -309,7 +309,7 @@ def _network(entry: Entry, key: str) -> str:
 def _route(entry: Entry, index: int, value: Any) -> Route | None:
     label = f"{entry.item}, route {index}"
     if not isinstance(value, dict) or "to" not in value:
-        entry.problems.add(label, f"{quote(value)} goes nowhere.", "Write {to: 198.51.100.0/24, via: 192.0.2.1}.")
+        entry.problems.add(label, f"{quote(value)} has no destination.", "Write {to: 198.51.100.0/24, via: 192.0.2.1}.")
         return None
     route = Entry(entry.problems, label, value, ROUTE_KEYS)
     return Route(

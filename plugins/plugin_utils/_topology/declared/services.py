@@ -192,7 +192,7 @@ def _family(entry: Entry, address: str, endpoints: Sequence[DeclaredEndpoint]) -
     if not addresses:
         return stated
     if "family" in entry and stated != family(addresses[0]):
-        entry.problem(f"family {stated}, address {addresses[0]}.", "Remove family: the address tells it.")
+        entry.problem(f"family {stated}, address {addresses[0]}.", "Remove family: it follows from the address.")
     return family(addresses[0])
 
 
@@ -259,7 +259,7 @@ def _range(entry: Entry) -> list[str]:
     if not 0 <= high - low < LARGEST_RANGE:
         entry.problem(
             f"addresses {value} is not a range of up to {LARGEST_RANGE} addresses, lowest first.",
-            "Turn it round, or use a firewall mark for so many.",
+            "Write the lower address first, or use a firewall mark for so many.",
         )
         return []
     kind = type(ipaddress.ip_address(first))

@@ -80,7 +80,7 @@ def _of_checks(service: DeclaredService) -> Iterator[str]:
     for kind in (check.type for check in service.checks if not check.port):
         for port in set(service.ports) & _DEAF.get(kind, set()):
             yield (
-                f"its {kind} check is made at port {port}, where something else is spoken. "
+                f"its {kind} check is made at port {port}, which has another protocol. "
                 "Give that port a service of its own, with check: tcp."
             )
 

@@ -90,10 +90,11 @@ def own_hosts_balance_nothing(declared: Declaration, carriers: Carriers) -> Iter
             )
         if not vips and not services:
             yield Problem(router.item, "has hosts of its own, and no address.", "Give it vips: [...].")
-        for one in (router, *(group for group in declared.sync_groups if router.name in group.routers)):
-            if one.track.named("bfd"):
+        groups = [(group.item, group.track) for group in declared.sync_groups if router.name in group.routers]
+        for item, track in [(router.item, router.track), *groups]:
+            if track.named("bfd"):
                 yield Problem(
-                    one.item,
+                    item,
                     f"track_bfd, and {router.name} has hosts of its own.",
                     "Only directors have BFD sessions. Track a script, a process or a file.",
                 )
@@ -159,7 +160,7 @@ def vrids_are_unique(declared: Declaration, carriers: Carriers) -> Iterator[Prob
 def versions_fit(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
     for router in declared.routers:
         if router.version == 2 and carriers.family(router) == "ipv6":
-            yield Problem(router.item, "VRRP version 2 knows no IPv6.", "Remove version: 3 is the default.")
+            yield Problem(router.item, "VRRP version 2 does not support IPv6.", "Remove version: 3 is the default.")
 
 
 def preemption_is_decided_once(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
@@ -231,7 +232,7 @@ def _members_agree(group: DeclaredSyncGroup, members: list[DeclaredRouter], carr
         yield Problem(
             group.item,
             "its routers have different masters.",
-            "Give them the same order of priorities, or take them apart: the group would elect for ever.",
+            "Give them the same order of priorities, or take them apart: the election would never end.",
         )
     own = {interface for router in members for interface in router.interfaces.values() if interface}
     for name in group.track.named("interfaces"):

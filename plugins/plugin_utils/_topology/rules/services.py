@@ -290,7 +290,7 @@ def thresholds_are_in_order(declared: Declaration, carriers: Carriers) -> Iterat
             yield Problem(
                 server.item,
                 f"lower_threshold {server.lower_threshold} is more than upper_threshold {server.upper_threshold}.",
-                "Lower it: the server is used again below lower_threshold, and rests from upper_threshold on.",
+                "Lower it: the server is used again below lower_threshold, and paused from upper_threshold on.",
             )
 
 
@@ -304,7 +304,7 @@ def checks_know_their_port(declared: Declaration, carriers: Carriers) -> Iterato
             yield Problem(
                 item,
                 f"a service of {what}, and its {check.type} check names no port.",
-                "Name the port to check, for one: check: {type: tcp, port: 80}.",
+                "Name the port to check, for example check: {type: tcp, port: 80}.",
             )
         elif service.protocol != "tcp" and service.default_check and item == service.item:
             example = "{type: dns, query_name: example.org}" if service.ports == [53] else "{type: ping}"
@@ -315,7 +315,7 @@ def checks_know_their_port(declared: Declaration, carriers: Carriers) -> Iterato
             yield Problem(
                 item,
                 f"its {check.type} check goes over {over.upper()}, and the service is {service.protocol.upper()}.",
-                "Name the port that the check shall speak to, or choose another check.",
+                "Name the port to check, or choose another check.",
             )
 
 

@@ -46,7 +46,7 @@ MODE = re.compile(r"[0-7]{3,4}")
 OPTION = re.compile(r"[a-z][a-z0-9_-]*(=[A-Za-z0-9_.:/-]+)?")
 
 # What the collection decides, or another key does.
-_VERSION_TAKEN = dict.fromkeys(("vers", "nfsvers", "minorversion"), "Only version 4.2 is spoken.")
+_VERSION_TAKEN = dict.fromkeys(("vers", "nfsvers", "minorversion"), "Only version 4.2 is supported.")
 _MOUNT_TAKEN = {
     "name": "Write it as the share's user.",
     "secret": "Everybody could read it there. Put it into nfs_secrets.",

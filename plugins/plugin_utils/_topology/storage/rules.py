@@ -40,7 +40,7 @@ NAME_HOSTS = "Name hosts of the inventory; by default they are those of the grou
 def storage_hosts_have_nothing_else_to_do(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
     for group, why in (
         ("directors", "what a director hands over must not wait for the disk of the whole cluster."),
-        ("web", "a host that mounts its own export can stand still for good when memory is short."),
+        ("web", "a host that mounts its own export can hang for good when memory is short."),
     ):
         for name in declared.groups[group]:
             if name in declared.groups["storage"]:

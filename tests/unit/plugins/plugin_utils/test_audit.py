@@ -545,6 +545,27 @@ def test_findings_are_in_the_order_of_nodes_and_subjects() -> None:
     assert [one.split(":")[0] for one in after(change)[0]] == ["lvs1  192.0.2.100", "lvs1  keepalived", f"web1  {VIP}"]
 
 
+@pytest.mark.parametrize(
+    ("holders", "muted", "found"),
+    [
+        (["web1"], "0", []),
+        (["web1"], "1", ["web2  VRRP db (VRID 151): muted"]),
+        ([], "0", ["router db  192.0.2.110: no host holds it"]),
+        (["web1", "web2"], "0", ["router db  192.0.2.110: held by web1 and web2"]),
+        (["web1", "lvs2"], "0", ["lvs2  192.0.2.110: on eth0, but lvs2 is no host of the virtual router db"]),
+    ],
+)
+def test_a_router_with_hosts_of_its_own(holders: list[str], muted: str, found: list[str]) -> None:
+    declared, cluster = healthy()
+    router = {"name": "db", "hosts": "web", "vips": ["192.0.2.110"]}
+    declared["virtual_routers"] = build(long(service(), ha_web_virtual_routers=[router])).as_dict()["virtual_routers"]
+    for name in holders:
+        cluster[name]["read"]["addresses"].append({"interface": "eth0", "address": "192.0.2.110"})
+    cluster["web2"]["heard"].append(advert("192.0.2.21", 200, vrid=151, addresses=["192.0.2.110"]))
+    cluster["web2"]["read"]["values"]["/var/lib/ha-web/vrrp/db.muted"] = muted
+    assert [one.partition(": it cannot")[0] for one in told(result(declared, cluster)["findings"])] == found
+
+
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.stem)
 def test_examples_of_keepalived_give_tables(file: Path) -> None:
     table = _keepalived_table.read(file.read_text())

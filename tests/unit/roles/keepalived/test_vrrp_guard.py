@@ -85,6 +85,12 @@ def test_it_follows_a_master_that_has_died_by_the_interval_of_that() -> None:
     assert [verdict(old, ago=seconds) for seconds in (8, 10)] == ["wait", "alone"]
 
 
+def test_a_directors_router_with_hosts_of_its_own_does_not_count() -> None:
+    watching = guard.Guard(guard.Order("lvs2", [ROUTER], "", 0, ["192.0.2.110/32"]), 0)
+    watching.hear(NEW._replace(vrid=151, address="192.0.2.110"), LATE)
+    assert watching.verdict(LATE) == "alone"
+
+
 def test_routers_of_others_do_not_count() -> None:
     other = NEW._replace(source="192.0.2.77", mode="multicast", address="192.0.2.78")
     assert (verdict(other), verdict(other, NEW)) == ("alone", "agreed")

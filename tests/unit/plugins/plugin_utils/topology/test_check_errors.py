@@ -36,7 +36,7 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     "second check": (
         long(service(checks=[{"type": "tcp"}, 7])),
         f"{API}: check 1 is not a mapping.",
-        "Write check: {type: tcp}, for one.",
+        "Write check: {type: tcp}, for example.",
     ),
     "check of a real server": (
         long(service(real_servers=[{"name": "web1", "check": {"type": "htpp"}}])),
@@ -120,7 +120,7 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     "url not a mapping": (
         checked(urls=["/"]),
         f'{API}, check, URL 0: "/" is not a mapping.',
-        "Write {path: /health}, for one.",
+        "Write {path: /health}, for example.",
     ),
     "key of a url": (
         checked(urls=[{"path": "/", "status_code": 200}]),
@@ -244,22 +244,22 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     "UDP service and HTTP check": (
         long(service(protocol="udp")),
         f"{API}: its http check goes over TCP, and the service is UDP.",
-        "Name the port that the check shall speak to, or choose another check.",
+        "Name the port to check, or choose another check.",
     ),
     "TCP service and UDP check": (
         checked(type="udp"),
         f"{API}: its udp check goes over UDP, and the service is TCP.",
-        "Name the port that the check shall speak to, or choose another check.",
+        "Name the port to check, or choose another check.",
     ),
     "mark and no port": (
         long({"name": "api", "fwmark": 1}, ha_web_virtual_routers=[{"name": "a", "vips": ["192.0.2.100"]}]),
         f"{API}: a service of a firewall mark, and its http check names no port.",
-        "Name the port to check, for one: check: {type: tcp, port: 80}.",
+        "Name the port to check, for example check: {type: tcp, port: 80}.",
     ),
     "every port and no port": (
         long(service(ports=[0], persistence_timeout=60)),
         f"{API}: a service of every port, and its http check names no port.",
-        "Name the port to check, for one: check: {type: tcp, port: 80}.",
+        "Name the port to check, for example check: {type: tcp, port: 80}.",
     ),
     "regex that looks past the end": (
         checked(regex="ok$"),

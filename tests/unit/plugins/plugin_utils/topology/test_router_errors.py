@@ -139,7 +139,7 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
             ha_web_virtual_routers=[{"name": "a", "version": 2}],
             hosts=BOTH_FAMILIES,
         ),
-        f"{A}: VRRP version 2 knows no IPv6.",
+        f"{A}: VRRP version 2 does not support IPv6.",
         "Remove version: 3 is the default.",
     ),
     "password of version 3": (
@@ -150,7 +150,7 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     "long password": (
         routed(version=2, authentication="0123456789"),
         f"{A}: authentication is longer than 8 characters.",
-        "Shorten it: VRRP carries no more.",
+        "Shorten it: VRRP allows no more.",
     ),
     "password with a brace": (
         routed(version=2, authentication="a}"),
@@ -248,7 +248,7 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     ),
     "route to nowhere": (
         routed(routes=[{"via": "192.0.2.1"}]),
-        f"{A}, route 0: {{via: ...}} goes nowhere.",
+        f"{A}, route 0: {{via: ...}} has no destination.",
         "Write {to: 198.51.100.0/24, via: 192.0.2.1}.",
     ),
     "route to no network": (
@@ -330,7 +330,7 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     "group of different masters": (
         synced({}, *TWO),
         f"{GROUP}: its routers have different masters.",
-        "Give them the same order of priorities, or take them apart: the group would elect for ever.",
+        "Give them the same order of priorities, or take them apart: the election would never end.",
     ),
     "member that tracks": (
         synced({}, {"name": "a", "track_interfaces": ["eth1"]}, {"name": "b"}),

@@ -82,7 +82,7 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     "family of an address": (
         long(service(family="ipv6")),
         f"{API}: family ipv6, address {VIP}.",
-        "Remove family: the address tells it.",
+        "Remove family: it follows from the address.",
     ),
     "family of a mark": (
         marked(family="inet6"),
@@ -117,7 +117,7 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     "range backwards": (
         grouped({"address": VIP, "port": 80}, {"addresses": "192.0.2.150-140", "port": 80}),
         f"{API}, endpoint 1: addresses 192.0.2.150-140 is not a range of up to 256 addresses, lowest first.",
-        "Turn it round, or use a firewall mark for so many.",
+        "Write the lower address first, or use a firewall mark for so many.",
     ),
     "address in a range and alone": (
         grouped({"addresses": "192.0.2.99-101", "port": 80}, {"address": VIP, "port": 80}),
@@ -255,7 +255,7 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     "thresholds": (
         with_server(upper_threshold=10, lower_threshold=20),
         f"{WEB1}: lower_threshold 20 is more than upper_threshold 10.",
-        "Lower it: the server is used again below lower_threshold, and rests from upper_threshold on.",
+        "Lower it: the server is used again below lower_threshold, and paused from upper_threshold on.",
     ),
     "weight": (
         with_server(weight=65536),

@@ -70,7 +70,7 @@ ONE_ERROR: dict[str, tuple[dict[str, Any], str, str]] = {
     "another version": (
         share(mount_options=["vers=3"]),
         f"{FILES}: mount_options: vers is not for this place.",
-        "Only version 4.2 is spoken.",
+        "Only version 4.2 is supported.",
     ),
     "squash as an option": (
         share(export_options=["no_root_squash"]),

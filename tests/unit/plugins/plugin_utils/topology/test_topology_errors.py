@@ -318,7 +318,7 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     "check not a mapping": (
         long(service(check=False)),
         f"{API}: check is not a mapping.",
-        "Write check: {type: tcp}, for one.",
+        "Write check: {type: tcp}, for example.",
     ),
     "check type": (
         long(service(check={"type": "https2"})),
