@@ -11,17 +11,8 @@ move of the VIP send what has begun elsewhere to another server (docs/failure-mo
 
 Request ``n`` is due at ``start + n / RATE``, whatever became of the earlier ones; each is a new
 TCP connection and is never repeated. Output is one JSON object a line: first
-``{"pid", "wall"}``, then one for each request as it ends, in the order of their ends:
-
-    n        the request's number
-    at       when it was sent: seconds of this host's wall clock
-    late     how late the probe itself was in sending it, seconds
-    took     from sending to the end of the answer or the failure, seconds
-    status   of the answer, 0 when there was none
-    error    one word; empty when the answer is whole and its status below 400
-    server   what the answer's header X-Served-By says
-    port     of the client, with which a request is found in captures and connection tables
-    again    how often its SYN was sent again, as Linux counts (TCP_INFO); 0 on other kernels
+``{"pid", "wall"}``, then one for each request as it ends, with the fields that the module
+http_probe documents for its samples.
 
 SIGTERM or a STOP_FILE ends it early: what is under way is awaited, nothing more is sent. It ends by itself
 after SECONDS + TIMEOUT at the latest, and standstills of its host.
@@ -50,6 +41,7 @@ import sys
 import time
 from collections import deque
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass
 
 _ERRORS = {
@@ -204,11 +196,9 @@ class Probe:
         """Take the next source port that is free; where none of a hundred is, the kernel takes one."""
         for _try in range(100):
             self._port = max(self._port + 1, int(now / _PORT_TURN))
-            try:
+            with suppress(OSError):
                 connection.bind(("", _PORTS[self._port % len(_PORTS)]))
                 return
-            except OSError:
-                continue
 
     def _advance(self, request: _Request) -> None:
         try:
@@ -276,7 +266,6 @@ class Probe:
 
 
 def main() -> None:
-    """Run with the command line's ADDRESS PORT PATH RATE SECONDS TIMEOUT, and where given HOST and STOP_FILE."""
     address, port, path, rate, seconds, timeout, *more = sys.argv[1:]
     host, stop_file = (*more, "", "")[:2]
     probe = Probe(

@@ -16,11 +16,7 @@ _SCRIPT = 'dest=$1; shift; "$@" >"$dest" 2>"$dest.errors"; mv "$dest.errors" "$d
 
 
 def begin(dest: str, arguments: Sequence[str]) -> int:
-    """Probe in the background with the arguments of the program; return the id of the process group.
-
-    Raises:
-        OSError: the file cannot be written, or the process not be started.
-    """
+    """Probe in the background with the arguments of the program; return the id of the process group."""
     with open(dest, "w", encoding="utf-8"):
         pass
     if os.path.exists(f"{dest}.ended"):

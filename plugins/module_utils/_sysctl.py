@@ -16,9 +16,7 @@ from ._found.node import RefusedError, parameter, set_parameter
 def apply(file: str, values: Mapping[str, str]) -> None:
     """Give the values to the kernel, then to the file: what the kernel refuses must not fail at every boot.
 
-    Raises:
-        RefusedError: the kernel has no such parameter, or does not take its value.
-        OSError: the file cannot be written.
+    Raises RefusedError if the kernel has no such parameter, or does not take its value.
     """
     for name, value in values.items():
         now = parameter(name)

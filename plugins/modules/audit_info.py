@@ -135,7 +135,6 @@ ntp_synchronised:
   description: Whether the kernel's clock is synchronised by NTP; null if unknown.
   returned: success
   type: bool
-  sample: true
 clock:
   description: How many seconds the host's clock is ahead of the controller's, and the margin of error, half the
     round trip. Null if the measurement failed.
@@ -158,6 +157,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import is_read_only
+from ansible_collections.lvs.ha_web.plugins.module_utils._found.model import sysctl_path
 
 _PROPERTIES = (
     "Id",
@@ -258,9 +258,8 @@ def _units(names: list[str]) -> dict[str, dict[str, Any]]:
 def _sysctls(names: list[str]) -> dict[str, str]:
     found = {}
     for name in names:
-        # A dot of an interface's name is written as a slash.
         with suppress(OSError):
-            found[name] = " ".join(_text(f"/proc/sys/{name.translate(str.maketrans('./', '/.'))}").split())
+            found[name] = " ".join(_text(sysctl_path(name)).split())
     return found
 
 
@@ -318,7 +317,6 @@ def _synchronised() -> bool | None:
 
 
 def main() -> None:
-    """Run the module."""
     lists = {
         **{name: {"type": "list", "elements": "path", "default": []} for name in ("files", "values", "certificates")},
         **{name: {"type": "list", "elements": "str", "default": []} for name in ("units", "sysctls", "commands")},

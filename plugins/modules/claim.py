@@ -62,7 +62,6 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._claim import FILE, LEA
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         {
             "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},

@@ -155,7 +155,6 @@ _ROLE = {
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         {
             "state": {"type": "str", "choices": ["recorded", "restored"], "default": "recorded"},
@@ -191,13 +190,11 @@ def _restored(module: AnsibleModule, run: node.Run) -> dict[str, object]:
         elif node.traces([*spec.owns, *spec.marks]):
             leaving.append(record.look(spec, "", dict(records), run, write=not module.check_mode))
     names = {one.role for one in leaving}
-    restorer = restore.Restorer(
-        leaving, [one for name, one in records.items() if name not in names], run, check=module.check_mode
-    )
+    staying = [one for name, one in records.items() if name not in names]
+    restorer = restore.Restorer(leaving, staying, run, check=module.check_mode)
     restorer.restore()
-    now = [one.key for name, one in records.items() if name not in names]
-    installed = sorted(node.installed(run))
-    return {**_result(restorer.changes, restorer.left), "installed": installed, "recorded": now}
+    result = _result(restorer.changes, restorer.left)
+    return {**result, "installed": sorted(node.installed(run)), "recorded": [one.key for one in staying]}
 
 
 def _result(changes: list[str], left: list[str]) -> dict[str, object]:

@@ -101,12 +101,10 @@ requests:
   description: How many were sent.
   returned: without O(dest)
   type: int
-  sample: 500
 failed:
   description: How many of them failed.
   returned: without O(dest)
   type: int
-  sample: 0
 samples:
   description: One for each request, in the order of their ends; P(lvs.ha_web.probe_reading#filter) reads them.
   returned: without O(dest)
@@ -116,7 +114,6 @@ samples:
     n:
       description: The request's number.
       type: int
-      sample: 0
     at:
       description: When it was sent, seconds of the host's wall clock.
       type: float
@@ -124,19 +121,15 @@ samples:
     late:
       description: How many seconds late the probe itself was in sending it.
       type: float
-      sample: 0.00004
     took:
       description: Seconds from sending to the end of the answer, or the failure.
       type: float
-      sample: 0.0021
     status:
       description: Of the answer, 0 without one.
       type: int
-      sample: 200
     error:
       description: One word, such as V(timeout), V(refused), V(reset), V(truncated) or V(http502); empty if it is good.
       type: str
-      sample: ""
     server:
       description: The answer's header C(X-Served-By), which this collection's nginx sends.
       type: str
@@ -144,19 +137,16 @@ samples:
     port:
       description: The client's port.
       type: int
-      sample: 40000
     again:
       description:
         - How often the connection's first packet was sent again, which happens after a second without an answer. With a
           O(timeout) above 1 it distinguishes lost requests from late ones.
         - Linux counts it; elsewhere it is 0.
       type: int
-      sample: 0
 pid:
   description: The process group in the background.
   returned: with O(dest)
   type: int
-  sample: 4711
 """
 
 import ipaddress
@@ -194,7 +184,6 @@ def run(wanted: dict[str, Any]) -> dict[str, Any]:
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule(
         {
             "address": {"type": "str", "required": True},

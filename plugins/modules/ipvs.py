@@ -260,26 +260,11 @@ EXAMPLES = r"""
           - {address: 192.0.2.21, forwarding: nat, port: 8443, upper_threshold: 5000, lower_threshold: 4000}
           - {address: 192.0.2.22, forwarding: nat, port: 8443}
 
-- name: Remove one server from a service
-  lvs.ha_web.ipvs:
-    state: absent
-    services: [{address: 192.0.2.100, port: 80, destinations: [{address: 192.0.2.22}]}]
-
 - name: Drain one server for up to a minute
   lvs.ha_web.ipvs:
     state: drained
     drain_timeout: 60
     services: [{address: 192.0.2.100, port: 80, destinations: [{address: 192.0.2.22}]}]
-
-- name: Balance by firewall mark, tunnelled to remote servers
-  lvs.ha_web.ipvs:
-    services:
-      - fwmark: 1
-        family: ipv6
-        scheduler: mh
-        scheduler_flags: [mh-port, mh-fallback]
-        destinations:
-          - {address: 198.51.100.7, forwarding: tun, tunnel_type: gue, tunnel_port: 6080, tunnel_checksum: csum}
 
 - name: Synchronise connections with the other director, and expire idle ones after five minutes
   lvs.ha_web.ipvs:
@@ -302,11 +287,10 @@ operations:
     - -e -t 192.0.2.100:80 -r 192.0.2.22:80 -g -w 2 -x 100
     - -d -t 192.0.2.100:80 -r 192.0.2.21:80
 withheld:
-  description: What O(allow) kept from being done.
+  description: What O(allow) kept from being done, in C(ipvsadm) syntax.
   returned: when the kernel was asked
   type: list
   elements: str
-  sample: ["-E -t 10.9.1.1:80 -s rr"]
 failed_operations:
   description: What the kernel refused.
   returned: when the kernel was asked
@@ -322,7 +306,6 @@ pending:
   returned: when the kernel was asked
   type: list
   elements: str
-  sample: ["-d -t 10.9.1.1:80 -r 10.9.2.1:80"]
 drained:
   description: Destinations that got time to finish their connections. None in check mode.
   returned: when the kernel was asked
@@ -340,21 +323,15 @@ drained:
     seconds:
       description: How long it took.
       type: float
-      sample: 3.0
     active_connections:
       description: How many were left when O(drain_timeout) was over. Removing the destination broke them.
       type: int
-      sample: 0
 rules:
   description: The declared part of the table, as it is now or would be in check mode. C(ipvsadm --restore) makes the
     same of an empty table.
   returned: when the kernel was asked
   type: list
   elements: str
-  sample:
-    - -A -t 192.0.2.100:80 -s wlc
-    - -a -t 192.0.2.100:80 -r 192.0.2.22:80 -g -w 2 -x 100
-    - -a -t 192.0.2.100:80 -r 192.0.2.23:80 -g -w 1
 """
 
 from typing import Any
@@ -378,7 +355,6 @@ class Module(AnsibleModule):  # type: ignore[misc]
     """Reports all argument errors, not only the first."""
 
     def fail_json(self, msg: str, **result: Any) -> None:
-        """End with an error."""
         wrong = getattr(getattr(self, "validation_result", None), "error_messages", None)
         super().fail_json("\n".join(dict.fromkeys(wrong)) if wrong else msg, **result)
 
@@ -448,7 +424,6 @@ def declared_rules(table: Table, declared: declaration.Declaration) -> list[str]
 
 
 def result(outcome: Outcome, declared: declaration.Declaration) -> dict[str, Any]:
-    """Return an outcome as the module's result."""
     return {
         "changed": bool(outcome.applied),
         "operations": [rules.operation(operation) for operation in outcome.applied],
@@ -471,14 +446,7 @@ def result(outcome: Outcome, declared: declaration.Declaration) -> dict[str, Any
     }
 
 
-def difference(outcome: Outcome, declared: declaration.Declaration) -> dict[str, str]:
-    """Return an outcome as Ansible shows it with --diff."""
-    tables = {"before": outcome.before, "after": outcome.after}
-    return {when: "".join(f"{line}\n" for line in declared_rules(table, declared)) for when, table in tables.items()}
-
-
 def main() -> None:
-    """Run the module."""
     module = Module(argument_spec(), supports_check_mode=True)
     parameters = module.params
     try:
@@ -495,7 +463,10 @@ def main() -> None:
         module.fail_json(msg=str(error))
     answer = result(outcome, declared)
     if module._diff:
-        answer["diff"] = difference(outcome, declared)
+        answer["diff"] = {
+            when: "".join(f"{line}\n" for line in declared_rules(table, declared))
+            for when, table in (("before", outcome.before), ("after", outcome.after))
+        }
     for drained in outcome.drained if declared.state == "drained" else ():
         if drained.active_connections:
             module.warn(

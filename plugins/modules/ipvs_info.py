@@ -35,10 +35,6 @@ EXAMPLES = r"""
   lvs.ha_web.ipvs_info:
   register: lvs1_table
 
-- name: Show it as ipvsadm would
-  ansible.builtin.debug:
-    msg: "{{ lvs1_table.rules }}"
-
 - name: Restore the table
   lvs.ha_web.ipvs:
     state: exact
@@ -62,18 +58,10 @@ services:
       destinations:
         - {address: 192.0.2.22, port: 80, forwarding: dr, weight: 2, upper_threshold: 100, lower_threshold: 0}
 sync_daemons:
-  description: The connection synchronisation daemons that run.
+  description: The connection synchronisation daemons that run, as O(lvs.ha_web.ipvs#module:sync_daemons) takes them.
   returned: success
   type: list
   elements: dict
-  sample:
-    - state: master
-      interface: eth0
-      sync_id: 51
-      multicast_group: 224.0.0.81
-      multicast_port: 8848
-      multicast_ttl: 1
-      max_length: 1472
 timeouts:
   description: After how many seconds connections are forgotten.
   returned: success
@@ -107,12 +95,10 @@ statistics:
       description: Connections since the service exists; likewise C(packets_in), C(packets_out), C(bytes_in) and
         C(bytes_out).
       type: int
-      sample: 7
     connections_per_second:
       description: The current connection rate; likewise C(packets_in_per_second), C(packets_out_per_second),
         C(bytes_in_per_second) and C(bytes_out_per_second).
       type: int
-      sample: 2
 version:
   description: The kernel's IPVS version.
   returned: success
@@ -133,11 +119,6 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.kernel import Ker
 
 
 def read(kernel: Kernel, with_statistics: bool) -> dict[str, Any]:
-    """Return all that the kernel tells.
-
-    Raises:
-        KernelError: it cannot be asked.
-    """
     table = kernel.table()
     content = {**declaration.as_parameters(table), "rules": rules.table(table), **kernel.information()}
     if with_statistics:
@@ -154,7 +135,6 @@ def read(kernel: Kernel, with_statistics: bool) -> dict[str, Any]:
 
 
 def main() -> None:
-    """Run the module."""
     module = AnsibleModule({"statistics": {"type": "bool", "default": True}}, supports_check_mode=True)
     try:
         with Kernel() as kernel:

@@ -71,18 +71,15 @@ def matching(patterns: Iterable[str]) -> list[str]:
 
 def traces(owned: Iterable[Trace]) -> list[str]:
     """Return the paths that exist and hold what they must."""
-    found = []
-    for one in owned:
-        for path in matching([one.path]):
-            if one.holding:
-                try:
-                    with open(path, encoding="utf-8", errors="replace") as file:
-                        if one.holding not in file.read():
-                            continue
-                except OSError:
-                    continue
-            found.append(path)
-    return found
+    return [path for one in owned for path in matching([one.path]) if not one.holding or _holds(path, one.holding)]
+
+
+def _holds(path: str, words: str) -> bool:
+    try:
+        with open(path, encoding="utf-8", errors="replace") as file:
+            return words in file.read()
+    except OSError:
+        return False
 
 
 def keep(path: str, folder: str) -> Entry:
@@ -174,7 +171,6 @@ def parameter(name: str) -> str | None:
 
 
 def set_parameter(name: str, value: str) -> None:
-    """Set a kernel parameter."""
     with open(sysctl_path(name), "w", encoding="utf-8") as file:
         file.write(value)
 

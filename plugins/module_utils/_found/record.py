@@ -4,8 +4,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
 from . import model, node
 from .model import UNKNOWN, Record, Spec
 
@@ -24,8 +22,7 @@ def look(spec: Spec, key: str, records: dict[str, Record], run: node.Run, *, wri
     Where the role has no record and has left traces, it came before records were kept, or another release of it did:
     what was there then is not known.
 
-    Args:
-        write: keep copies of files, and write the record down last, so that it is there whole or not at all.
+    With ``write``, files are copied, and the record is written last, so that it is there whole or not at all.
     """
     was = records.get(spec.name)
     unknown = was is None and bool(node.traces([*spec.owns, *spec.marks]))
@@ -44,34 +41,24 @@ def look(spec: Spec, key: str, records: dict[str, Record], run: node.Run, *, wri
             if found:
                 record.files[path] = found
     for path in new.directories:
-        record.directories[path] = (
-            model.first(others, "directories", path)
-            if path in model.held(others, "directories")
-            else None
-            if unknown
-            else node.entry(path)
-        )
+        if path in model.held(others, "directories"):
+            record.directories[path] = model.first(others, "directories", path)
+        else:
+            record.directories[path] = None if unknown else node.entry(path)
     for unit, state in node.unit_states(new.units, run).items():
         record.units[unit] = model.first(others, "units", unit) or (
             {"enabled": UNKNOWN, "active": UNKNOWN} if unknown else state
         )
     for name in new.sysctl:
-        found = model.first(others, "sysctl", name)
-        record.sysctl[name] = found or {
-            "found": None if unknown else node.parameter(name),
-            "default": spec.sysctl[name],
-        }
-    _look_for("users", new.users, record, others, unknown=unknown)
-    _look_for("groups", new.groups, record, others, unknown=unknown)
+        value = None if unknown else node.parameter(name)
+        record.sysctl[name] = model.first(others, "sysctl", name) or {"found": value, "default": spec.sysctl[name]}
+    for kind in ("users", "groups"):
+        for name in getattr(new, kind):
+            existed = model.first(others, kind, name)
+            if existed is None:
+                existed = UNKNOWN if unknown and node.exists(kind, name) else node.exists(kind, name)
+            getattr(record, kind)[name] = existed
     record.key = key
     if write:
         node.save(record)
     return record
-
-
-def _look_for(kind: str, names: Sequence[str], record: Record, others: Sequence[Record], *, unknown: bool) -> None:
-    for name in names:
-        found = model.first(others, kind, name)
-        getattr(record, kind)[name] = (
-            found if found is not None else UNKNOWN if unknown and node.exists(kind, name) else node.exists(kind, name)
-        )

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import os
 import shutil
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Sequence
 
 from . import model, node
 from .model import UNKNOWN, Entry, Record
@@ -15,9 +15,7 @@ from .model import UNKNOWN, Entry, Record
 class Restorer:
     """Gives up roles that leave, all at once.
 
-    Attributes:
-        changes: what was done, or is to be done in check mode.
-        left: what stays, and why.
+    ``changes`` says what was done, or is to be done in check mode; ``left`` what stays, and why.
     """
 
     def __init__(self, leaving: Sequence[Record], staying: Sequence[Record], run: node.Run, *, check: bool) -> None:
@@ -31,11 +29,7 @@ class Restorer:
         self._shared_units = model.held(staying, "units")
 
     def restore(self) -> None:
-        """Do it. Where it ends in the middle, what it has stopped runs again.
-
-        Raises:
-            node.RefusedError: something does not work.
-        """
+        """Do it, or raise RefusedError. Where it ends in the middle, what it has stopped runs again."""
         try:
             self._give_up()
         except BaseException:
@@ -70,6 +64,11 @@ class Restorer:
             self.changes.append(what)
         return not self._check
 
+    def _remove(self, path: str, remove: Callable[[str], None]) -> None:
+        self._gone.add(path)
+        if self._do(f"remove {path}"):
+            remove(path)
+
     def _command(self, *command: str) -> None:
         if not self._check:
             self._run(command, True)
@@ -90,9 +89,7 @@ class Restorer:
         paths = node.traces(record.owns)
         paths += [path for path in node.matching(record.replaces) if path not in record.files]
         for path in paths:
-            self._gone.add(path)
-            if self._do(f"remove {path}"):
-                node.remove(path)
+            self._remove(path, node.remove)
         folder = node.copies(record.role)
         for path, was in record.files.items():
             if not node.same(path, was, folder):
@@ -157,12 +154,10 @@ class Restorer:
         """Remove a directory in which nobody else has anything, and that no package brought."""
         if not os.path.isdir(path) or os.path.ismount(path):
             return
-        if any(os.path.join(path, name) not in self._gone for name in os.listdir(path)):
+        if not self._emptied(path):
             self.left.append(f"{path}, with its contents")
         elif self._run(["dpkg-query", "--search", path], False)[0] != 0:
-            self._gone.add(path)
-            if self._do(f"remove {path}"):
-                os.rmdir(path)
+            self._remove(path, os.rmdir)
 
     def _start(self) -> None:
         failures = []
@@ -224,12 +219,9 @@ class Restorer:
             self._gone.add(folder)
             if os.path.isdir(folder) and self._do(f"delete the record of {record.role}"):
                 shutil.rmtree(folder)
-        if self._leaving:
-            self._remove_shared(node.SHARED)
+        for path in node.SHARED if self._leaving else ():
+            if os.path.isdir(path) and self._emptied(path):
+                self._remove(path, os.rmdir)
 
-    def _remove_shared(self, paths: Iterable[str]) -> None:
-        for path in paths:
-            if os.path.isdir(path) and all(os.path.join(path, name) in self._gone for name in os.listdir(path)):
-                self._gone.add(path)
-                if self._do(f"remove {path}"):
-                    os.rmdir(path)
+    def _emptied(self, folder: str) -> bool:
+        return all(os.path.join(folder, name) in self._gone for name in os.listdir(folder))

@@ -3,7 +3,7 @@
 """The kernel's interface to IPVS, as bytes in and bytes out: family IPVS, version 1, of generic netlink.
 
 Numbers are those of Linux' include/uapi/linux/ip_vs.h. Addresses, ports and IPv4 netmasks are in network byte order,
-all else is in the machine's.
+all else is in the machine's. What cannot be decoded raises MalformedError.
 """
 
 from __future__ import annotations
@@ -217,11 +217,7 @@ def _literal(family_number: int, data: bytes) -> str:
 
 
 def service(payload: bytes) -> tuple[ServiceId, Settings]:
-    """Return a dumped service.
-
-    Raises:
-        MalformedError: it is none.
-    """
+    """Return a dumped service."""
     number, protocol, address, port, fwmark, *settings = _SERVICE_DECODER.values(payload)
     if number not in _FAMILY_NAMES:
         raise MalformedError(f"address family {number}")
@@ -249,11 +245,7 @@ def _settings(family_name: str, scheduler: bytes, flags: int, *persistence: Any)
 
 
 def destination(payload: bytes, of: ServiceId) -> tuple[DestinationId, Destination]:
-    """Return a dumped destination of a service.
-
-    Raises:
-        MalformedError: it is none.
-    """
+    """Return a dumped destination of a service."""
     address, port, number, *value = _DESTINATION_DECODER.values(payload)
     # Kernels before 3.18 do not tell the family: there it is the service's.
     number = number or _FAMILIES[of.family]
@@ -274,21 +266,13 @@ def _value(method: int, weight: int, upper: int, lower: int, *tunnel: int) -> De
 
 
 def connections(payload: bytes) -> dict[str, int]:
-    """Return the connections of a dumped destination: active, inactive, persistent.
-
-    Raises:
-        MalformedError: it does not tell them.
-    """
+    """Return the connections of a dumped destination: active, inactive, persistent."""
     values = Layout(payload, _DESTINATION, _CONNECTION_FIELDS).values(payload)
     return dict(zip(("active_connections", "inactive_connections", "persistent_connections"), values))
 
 
 def statistics(payload: bytes) -> dict[str, int]:
-    """Return the counters, and the rates per second, of a dumped service or destination.
-
-    Raises:
-        MalformedError: it has none.
-    """
+    """Return the counters, and the rates per second, of a dumped service or destination."""
     nested = attributes(payload)
     inside = attributes(nested.get(_SERVICE) or nested.get(_DESTINATION, b""))
     # The older form has counters of 32 bits, which wrap.
@@ -297,14 +281,9 @@ def statistics(payload: bytes) -> dict[str, int]:
 
 
 def daemon(payload: bytes) -> Daemon:
-    """Return a dumped daemon.
-
-    Raises:
-        MalformedError: it is none.
-    """
-    state, interface, sync_id, length, group, group6, port, ttl = Layout(payload, _DAEMON, _DAEMON_FIELDS).values(
-        payload
-    )
+    """Return a dumped daemon."""
+    values = Layout(payload, _DAEMON, _DAEMON_FIELDS).values(payload)
+    state, interface, sync_id, length, group, group6, port, ttl = values
     if not 1 <= state <= len(DAEMON_STATES):
         raise MalformedError(f"a daemon of state {state}")
     address = _literal(socket.AF_INET6, group6) if group6 else _literal(socket.AF_INET, group or b"\xe0\0\0\x51")
@@ -312,21 +291,13 @@ def daemon(payload: bytes) -> Daemon:
 
 
 def timeouts(payload: bytes) -> Timeouts:
-    """Return the time-outs.
-
-    Raises:
-        MalformedError: the answer is none.
-    """
+    """Return the time-outs."""
     found = attributes(payload)
     return Timeouts(*(int.from_bytes(found.get(number, b"")[:4], sys.byteorder) for number in (4, 5, 6)))
 
 
 def information(payload: bytes) -> dict[str, Any]:
-    """Return IPVS' version and the size of its connection table.
-
-    Raises:
-        MalformedError: the answer is none.
-    """
+    """Return IPVS' version and the size of its connection table."""
     found = attributes(payload)
     version = int.from_bytes(found.get(1, b"")[:4], sys.byteorder)
     return {

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from .declaration import Declaration, target, to_drain
 from .kernel import Kernel, KernelError
-from .model import Daemon, DestinationId, Operation, ServiceId, Table
+from .model import Daemon, Destination, DestinationId, Operation, ServiceId, Table
 from .netlink import Answer
 from .plan import ACTIONS, Plan, after, leaving, plan
 from .refusals import is_conflict
@@ -75,13 +75,8 @@ def converge(
 ) -> Outcome:
     """Make the kernel's table what is declared.
 
-    Returns:
-        what was done. It has failed or pending operations where the kernel refused some; the next run
-        begins with just these.
-
-    Raises:
-        StoppedError: the kernel cannot be asked any more, after some operations.
-        KernelError: the kernel cannot be asked at all.
+    Where the kernel refuses operations, the outcome has failed or pending ones; the next run begins with just these.
+    Raises KernelError if the kernel cannot be asked at all, StoppedError if it cannot be asked any more.
     """
     applied: list[Operation] = []
     drained: list[Drained] = []
@@ -142,7 +137,7 @@ class _Run:
         for phase in (steps.stop, steps.grow, steps.quiesce):
             self._execute(phase)
         if drain_timeout:
-            self._drain(steps.shrink, drain_timeout)
+            self._wait(leaving(self._current, steps.shrink), drain_timeout)
         for phase in (steps.shrink, steps.finish):
             self._execute(phase)
 
@@ -164,15 +159,6 @@ class _Run:
             if operation.action == "add" and operation.destination is None:
                 unborn.add(operation.service)
 
-    def _drain(self, removals: Iterable[Operation], timeout: float) -> None:
-        """Wait until no active connection is left on what will be removed, or the time is over."""
-        waiting = {
-            (service, destination)
-            for service, destination, _value in leaving(self._current, removals)
-            if service not in self._blocked
-        }
-        self._wait(waiting, timeout)
-
     def see_off(self, declared: Declaration, timeout: float) -> None:
         """Wait for the connections of what stays in the table without weight, whoever raises that meanwhile."""
 
@@ -183,20 +169,17 @@ class _Run:
                 if value.weight
             )
 
-        waiting = {
-            (service, destination)
-            for service, destination, _value in to_drain(self._current, declared)
-            if service not in self._blocked
-        }
-        self._wait(waiting, timeout, _SETTLED, quiet)
+        self._wait(to_drain(self._current, declared), timeout, _SETTLED, quiet)
 
     def _wait(
         self,
-        waiting: set[tuple[ServiceId, DestinationId]],
+        destinations: Iterable[tuple[ServiceId, DestinationId, Destination]],
         timeout: float,
         settled: float = 0,
         before: Callable[[], None] = lambda: None,
     ) -> None:
+        """Wait until no active connection is left on the destinations, or the time is over."""
+        waiting = {(service, name) for service, name, _value in destinations if service not in self._blocked}
         start = self._clock()
         idle: dict[tuple[ServiceId, DestinationId], float] = {}
         while waiting:

@@ -11,6 +11,7 @@ import ipaddress
 import re
 import socket
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from typing import Any, NamedTuple, Union
 
 from .._problems import Problem, report
@@ -111,11 +112,7 @@ class DeclarationError(ValueError):
 
 
 def read(parameters: Mapping[str, Any]) -> Declaration:
-    """Return what the module's parameters declare.
-
-    Raises:
-        DeclarationError: they cannot be; all of what is wrong.
-    """
+    """Return what the module's parameters declare, or raise DeclarationError with all that is wrong."""
     reader = _Reader(parameters.get("state") or "present")
     declaration = reader.declaration(parameters)
     if reader.problems:
@@ -124,15 +121,9 @@ def read(parameters: Mapping[str, Any]) -> Declaration:
 
 
 def target(current: Table, declared: Declaration, *, keep_weights: bool = False) -> Table:
-    """Return the table that shall be, where the current one is as read.
+    """Return the table that shall be; with ``keep_weights``, destinations that exist keep their weights.
 
-    Args:
-        current: what the kernel holds.
-        declared: what a user declares.
-        keep_weights: leave the weights of destinations that exist as they are.
-
-    Raises:
-        DeclarationError: what would do for a service that exists is too little for a new one.
+    Raises DeclarationError if what would do for a service that exists is too little for a new one.
     """
     if declared.state == "present":
         missing = [
@@ -238,16 +229,11 @@ def as_parameters(table: Table) -> dict[str, Any]:
     }
 
 
-def identity(key: ServiceId) -> dict[str, Any]:
-    """Return the parameters that name a service."""
-    if key.fwmark:
-        return {"fwmark": key.fwmark, "family": key.family}
-    return {"address": key.address, "port": key.port, "protocol": key.protocol}
-
-
 def _service_parameters(key: ServiceId, service: Service) -> dict[str, Any]:
     settings = service.settings
-    parameters: dict[str, Any] = {**identity(key), "scheduler": settings.scheduler}
+    names = ("fwmark", "family") if key.fwmark else ("address", "port", "protocol")
+    parameters = {name: getattr(key, name) for name in names}
+    parameters["scheduler"] = settings.scheduler
     if settings.scheduler_flags:
         parameters["scheduler_flags"] = list(settings.scheduler_flags)
     if settings.one_packet:
@@ -281,10 +267,8 @@ def canonical(value: Any) -> str:
         if value[:1] == "[" and value[-1:] == "]" and ":" in value:
             value = value[1:-1]
         for number in (socket.AF_INET, socket.AF_INET6):
-            try:
+            with suppress(OSError, ValueError):
                 return socket.inet_ntop(number, socket.inet_pton(number, value))
-            except (OSError, ValueError):
-                continue
     return ""
 
 
@@ -347,19 +331,20 @@ class _Reader:
             daemons=self._daemons(parameters.get("sync_daemons")),
             timeouts=self._timeouts(parameters.get("timeouts") or {}),
         )
-        if self._state not in _REMOVING:
+        if declared.daemons and self._state not in _REMOVING:
             self._demand_one_family(declared)
         if self._state == "drained":
             for name in ("sync_daemons", "timeouts"):
                 if parameters.get(name):
                     self._problem(name, "cannot be drained.", f"Remove {name}, or use state: present.")
-        self._integer("drain_timeout", "drain_timeout", parameters.get("drain_timeout"), (0, SECONDS[1]), 0)
+        self._integer("drain_timeout", parameters, "drain_timeout", (0, SECONDS[1]), 0)
         return declared
 
     def _problem(self, item: str, message: str, remedy: str) -> None:
         self.problems.append(Problem(item, message, remedy))
 
-    def _integer(self, item: str, name: str, value: Any, limits: tuple[int, int], default: int) -> int:
+    def _integer(self, item: str, entry: Mapping[str, Any], name: str, limits: tuple[int, int], default: int) -> int:
+        value = entry.get(name)
         if value is None:
             return default
         if isinstance(value, int) and not isinstance(value, bool) and limits[0] <= value <= limits[1]:
@@ -367,7 +352,8 @@ class _Reader:
         self._problem(item, f"{name} {value!r} is out of range.", f"Write a whole number, {limits[0]} to {limits[1]}.")
         return default
 
-    def _choice(self, item: str, name: str, value: Any, choices: Sequence[str], default: str) -> str:
+    def _choice(self, item: str, entry: Mapping[str, Any], name: str, choices: Sequence[str], default: str) -> str:
+        value = entry.get(name)
         if value is None:
             return default
         word = value.strip().lower() if isinstance(value, str) else ""
@@ -391,14 +377,14 @@ class _Reader:
         return address
 
     def _service_id(self, item: str, entry: Mapping[str, Any]) -> ServiceId | None:
-        address, fwmark, stated_family = entry.get("address"), entry.get("fwmark"), entry.get("family")
+        address, fwmark = entry.get("address"), entry.get("fwmark")
         if (address is None) == (fwmark is None):
             what = "neither address nor fwmark" if address is None else "both address and fwmark"
             self._problem(item, f"{what}.", "Give it an address with port and protocol, or a fwmark.")
             return None
-        known_family = self._choice(item, "family", stated_family, FAMILIES, "")
+        known_family = self._choice(item, entry, "family", FAMILIES, "")
         if fwmark is not None:
-            mark = self._integer(item, "fwmark", fwmark, FWMARKS, 0)
+            mark = self._integer(item, entry, "fwmark", FWMARKS, 0)
             for name in ("port", "protocol"):
                 if entry.get(name) is not None:
                     self._problem(item, f"{name} with a fwmark.", f"Remove {name}: the firewall's mark decides alone.")
@@ -412,15 +398,15 @@ class _Reader:
             )
         if entry.get("port") is None:
             self._problem(item, "no port.", "Give it a port; 0 with a persistence_timeout stands for all ports.")
-        port = self._integer(item, "port", entry.get("port"), PORTS, -1)
-        protocol = self._choice(item, "protocol", entry.get("protocol"), tuple(PROTOCOLS), "tcp")
+        port = self._integer(item, entry, "port", PORTS, -1)
+        protocol = self._choice(item, entry, "protocol", tuple(PROTOCOLS), "tcp")
         return ServiceId(family(literal), protocol, literal, port, 0) if port >= 0 else None
 
     def _settings(self, item: str, key: ServiceId, entry: Mapping[str, Any]) -> Settings:
-        scheduler = self._choice(item, "scheduler", entry.get("scheduler"), SCHEDULERS, DEFAULT_SCHEDULER)
-        timeout = entry.get("persistence_timeout")
-        timeout = 0 if timeout == 0 else self._integer(item, "persistence_timeout", timeout, SECONDS, 0)
-        engine = self._choice(item, "persistence_engine", entry.get("persistence_engine"), ENGINES, "")
+        scheduler = self._choice(item, entry, "scheduler", SCHEDULERS, DEFAULT_SCHEDULER)
+        switched_off = entry.get("persistence_timeout") == 0
+        timeout = 0 if switched_off else self._integer(item, entry, "persistence_timeout", SECONDS, 0)
+        engine = self._choice(item, entry, "persistence_engine", ENGINES, "")
         one_packet = bool(entry.get("one_packet"))
         if one_packet and key.protocol not in ("", "udp"):
             self._problem(item, f"one_packet with {key.protocol}.", "It applies to datagrams only: use protocol udp.")
@@ -477,13 +463,13 @@ class _Reader:
             address = self._address(name, one.get("address"))
             if not address:
                 continue
-            server = DestinationId(address, self._integer(name, "port", one.get("port"), PORTS, key.port if key else 0))
+            server = DestinationId(address, self._integer(name, one, "port", PORTS, key.port if key else 0))
             if server in destinations:
                 self._problem(f"{name} {server}", "declared twice.", "Remove one of the two.")
             if self._state == "drained":  # It is named, whatever it is.
                 destinations[server] = Destination(DEFAULT_FORWARDING, 0)
-                continue
-            destinations[server] = self._destination(f"{name} {server}", key, server, one)
+            else:
+                destinations[server] = self._destination(f"{name} {server}", key, server, one)
         return destinations
 
     def _destination(
@@ -492,28 +478,19 @@ class _Reader:
         # Nothing else leads to another port.
         another = service is not None and not service.fwmark and server.port != service.port
         default = "nat" if another else DEFAULT_FORWARDING
-        forwarding = self._choice(item, "forwarding", entry.get("forwarding"), FORWARDINGS, default)
+        forwarding = self._choice(item, entry, "forwarding", FORWARDINGS, default)
         if service and another and forwarding != "nat":
-            self._problem(
-                item,
-                f"{forwarding} cannot change the port from {service.port} to {server.port}.",
-                "Remove the destination's port, or use forwarding: nat.",
-            )
+            remedy = "Remove the destination's port, or use forwarding: nat."
+            self._problem(item, f"{forwarding} cannot change the port from {service.port} to {server.port}.", remedy)
         if service and forwarding != "tun" and family(server.address) != service.family:
-            self._problem(
-                item,
-                f"{forwarding} cannot lead from {service.family} to {family(server.address)}.",
-                f"Give the destination an {service.family} address, or use forwarding: tun.",
-            )
-        upper = self._integer(item, "upper_threshold", entry.get("upper_threshold"), THRESHOLDS, 0)
-        lower = self._integer(item, "lower_threshold", entry.get("lower_threshold"), THRESHOLDS, 0)
+            remedy = f"Give the destination an {service.family} address, or use forwarding: tun."
+            self._problem(item, f"{forwarding} cannot lead from {service.family} to {family(server.address)}.", remedy)
+        upper = self._integer(item, entry, "upper_threshold", THRESHOLDS, 0)
+        lower = self._integer(item, entry, "lower_threshold", THRESHOLDS, 0)
         if lower > upper:
-            self._problem(
-                item,
-                f"lower_threshold {lower} is above upper_threshold {upper}.",
-                "Raise the upper threshold, or lower the lower one.",
-            )
-        value = Destination(forwarding, self._integer(item, "weight", entry.get("weight"), WEIGHTS, 1), upper, lower)
+            remedy = "Raise the upper threshold, or lower the lower one."
+            self._problem(item, f"lower_threshold {lower} is above upper_threshold {upper}.", remedy)
+        value = Destination(forwarding, self._integer(item, entry, "weight", WEIGHTS, 1), upper, lower)
         if forwarding == "tun":
             return self._tunnel(item, value, entry)
         for name in ("tunnel_type", "tunnel_port", "tunnel_checksum"):
@@ -522,9 +499,9 @@ class _Reader:
         return value
 
     def _tunnel(self, item: str, value: Destination, entry: Mapping[str, Any]) -> Destination:
-        tunnel = self._choice(item, "tunnel_type", entry.get("tunnel_type"), TUNNEL_TYPES, "ipip")
-        port = self._integer(item, "tunnel_port", entry.get("tunnel_port"), PORTS, 0)
-        checksum = self._choice(item, "tunnel_checksum", entry.get("tunnel_checksum"), TUNNEL_CHECKSUMS, "none")
+        tunnel = self._choice(item, entry, "tunnel_type", TUNNEL_TYPES, "ipip")
+        port = self._integer(item, entry, "tunnel_port", PORTS, 0)
+        checksum = self._choice(item, entry, "tunnel_checksum", TUNNEL_CHECKSUMS, "none")
         if tunnel == "gue" and not port:
             self._problem(item, "tunnel_type gue without tunnel_port.", "Give it the port that the server listens on.")
         if tunnel != "gue" and port:
@@ -542,7 +519,9 @@ class _Reader:
             except ValueError:
                 remedy = "Write an address, or a network such as 192.0.2.0/24 without host bits."
                 self._problem("scope.addresses", f"{value!r} is not an address or a network.", remedy)
-        fwmarks = [self._integer("scope.fwmarks", "fwmark", value, FWMARKS, 0) for value in entry.get("fwmarks") or ()]
+        fwmarks = [
+            self._integer("scope.fwmarks", {"fwmark": one}, "fwmark", FWMARKS, 0) for one in entry.get("fwmarks") or ()
+        ]
         scope = Scope(networks, fwmarks)
         if (networks or fwmarks) and self._state != "exact":
             self._problem("scope", f"has no meaning with state {self._state}.", "Remove it, or use state: exact.")
@@ -559,7 +538,7 @@ class _Reader:
         daemons: dict[str, Daemon] = {}
         for index, entry in enumerate(entries):
             item = f"sync_daemons[{index}]"
-            state = self._choice(item, "state", entry.get("state"), DAEMON_STATES, "")
+            state = self._choice(item, entry, "state", DAEMON_STATES, "")
             if not state:
                 if entry.get("state") is None:
                     self._problem(item, "no state.", "Write state: master or state: backup.")
@@ -581,31 +560,24 @@ class _Reader:
         if group is not None and not (address and ipaddress.ip_address(address).is_multicast):
             remedy = "Write one, such as 224.0.0.81 or ff02::81."
             self._problem(item, f"multicast_group {group!r} is not a multicast address.", remedy)
-        length = entry.get("max_length")
         defaults = Daemon("", "", 0)
         return Daemon(
             state=state,
             interface=str(interface),
-            sync_id=self._integer(item, "sync_id", sync_id, SYNC_IDS, 0),
+            sync_id=self._integer(item, entry, "sync_id", SYNC_IDS, 0),
             multicast_group=address or defaults.multicast_group,
-            multicast_port=self._integer(
-                item, "multicast_port", entry.get("multicast_port"), (1, PORTS[1]), defaults.multicast_port
-            ),
-            multicast_ttl=self._integer(
-                item, "multicast_ttl", entry.get("multicast_ttl"), TTLS, defaults.multicast_ttl
-            ),
-            max_length=self._integer(item, "max_length", length, LENGTHS[state], 0),
+            multicast_port=self._integer(item, entry, "multicast_port", (1, PORTS[1]), defaults.multicast_port),
+            multicast_ttl=self._integer(item, entry, "multicast_ttl", TTLS, defaults.multicast_ttl),
+            max_length=self._integer(item, entry, "max_length", LENGTHS[state], 0),
         )
 
     def _timeouts(self, entry: Mapping[str, Any]) -> Timeouts:
         if self._state in _REMOVING and any(value is not None for value in entry.values()):
             self._problem("timeouts", f"cannot be {self._state}.", "Remove them, or use state: present.")
-        return Timeouts(*(self._integer("timeouts", name, entry.get(name), SECONDS, 0) for name in Timeouts._fields))
+        return Timeouts(*(self._integer("timeouts", entry, name, SECONDS, 0) for name in Timeouts._fields))
 
     def _demand_one_family(self, declared: Declaration) -> None:
         """The kernel runs no sync daemon beside a service that leads to another address family."""
-        if not declared.daemons:
-            return
         for key, service in declared.services.items():
             if any(family(server.address) != key.family for server in service.destinations or ()):
                 self._problem(

@@ -9,12 +9,11 @@ import os
 import socket
 import struct
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
-from types import TracebackType
+from contextlib import contextmanager, suppress
 from typing import NamedTuple, TypeVar
 
 from . import codec, netlink
-from .model import Daemon, DestinationId, Destinations, Operation, Service, ServiceId, Table
+from .model import DestinationId, Operation, Service, ServiceId, Table
 from .netlink import Answer, MalformedError
 
 # Seconds. The kernel answers at once, but for the stop of a daemon that is still starting, which it may never confirm.
@@ -81,8 +80,7 @@ class Live(NamedTuple):
 class Kernel:
     """A conversation with IPVS in the process' own network namespace; a context manager.
 
-    Raises:
-        KernelError: there is no IPVS, or it may not be asked; also by all methods.
+    Its methods raise KernelError where there is no IPVS, or it may not be asked.
     """
 
     def __init__(self) -> None:
@@ -101,9 +99,7 @@ class Kernel:
     def __enter__(self) -> Kernel:
         return self
 
-    def __exit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
-    ) -> None:
+    def __exit__(self, *_error: object) -> None:
         self._socket.close()
 
     def _prepare(self) -> None:
@@ -115,20 +111,18 @@ class Kernel:
             (_SOL_NETLINK, _CAP_ACK, 1),
             (_SOL_NETLINK, _EXT_ACK, 1),
         ):
-            try:
+            with suppress(OSError):  # Without it, it is slower, or says less.
                 self._socket.setsockopt(level, option, value)
-            except OSError:
-                continue  # Without it, it is slower, or says less.
 
     def _find_family(self) -> int:
+        request = netlink.family_request(codec.FAMILY)
         try:
-            found = list(self._ask(netlink.CONTROLLER, netlink.GET_FAMILY, 0, netlink.family_request(codec.FAMILY)))
+            with _readable():
+                return netlink.family_number(b"".join(self._ask(netlink.CONTROLLER, netlink.GET_FAMILY, 0, request)))
         except RefusedError as error:
             if error.answer.error == errno.ENOENT:
                 raise KernelError(NO_IPVS) from error
             raise
-        with _readable():
-            return netlink.family_number(b"".join(found))
 
     # Reading
 
@@ -138,8 +132,12 @@ class Kernel:
         def read() -> Table:
             found = map(codec.service, self._dump(codec.GET_SERVICE))
             settings = {key: value for key, value in found if wanted is None or wanted(key)}
-            services = {key: Service(value, self._destinations(key)) for key, value in settings.items()}
-            return Table(services, self._daemons(), codec.timeouts(self._one(codec.GET_CONFIG)))
+            services = {
+                key: Service(value, dict(codec.destination(payload, key) for payload in self._dump_destinations(key)))
+                for key, value in settings.items()
+            }
+            daemons = {daemon.state: daemon for daemon in map(codec.daemon, self._dump(codec.GET_DAEMON))}
+            return Table(services, daemons, codec.timeouts(self._one(codec.GET_CONFIG)))
 
         found = self._consistent(read)
         for _reading in range(_READINGS):
@@ -180,14 +178,8 @@ class Kernel:
         with _readable():
             return codec.information(self._one(codec.GET_INFO))
 
-    def _destinations(self, service: ServiceId) -> Destinations:
-        return dict(codec.destination(payload, service) for payload in self._dump_destinations(service))
-
     def _dump_destinations(self, service: ServiceId) -> Iterator[bytes]:
         return self._dump(codec.GET_DESTINATION, codec.service_request(service))
-
-    def _daemons(self) -> dict[str, Daemon]:
-        return {daemon.state: daemon for daemon in map(codec.daemon, self._dump(codec.GET_DAEMON))}
 
     # Changing
 
@@ -211,15 +203,13 @@ class Kernel:
             for flag, (command, payload) in zip(flags, map(codec.request, operations))
         ]
         found: dict[int, Answer] = {}
-        try:
+        # The answers that came are worth more than an exception; the others are unknown.
+        with suppress(KernelError, MalformedError):
             self._send(b"".join(requests))
             while last not in found:
                 for message in self._receive():
                     if message.type == netlink.ERROR and message.sequence >= first:
-                        with _readable():
-                            found[message.sequence] = netlink.answer(message)
-        except KernelError:
-            pass  # The answers that came are worth more than an exception; the others are unknown.
+                        found[message.sequence] = netlink.answer(message)
         silence = Answer(0 if last in found else errno.ETIMEDOUT)
         return [found.get(sequence, silence) for sequence in range(first, last + 1)]
 
@@ -242,8 +232,7 @@ class Kernel:
             raise KernelError(f"The kernel did not answer within {PATIENCE} s.") from error
         except OSError as error:
             raise KernelError(f"Cannot receive the kernel's answer: {error.strerror}.") from error
-        with _readable():
-            return list(netlink.messages(datagram))
+        return list(netlink.messages(datagram))
 
     def _ask(self, family: int, command: int, flags: int, payload: bytes = b"") -> Iterator[bytes]:
         """Yield the payloads of the answers, to their end."""
@@ -257,8 +246,7 @@ class Kernel:
                 if message.type not in (netlink.ERROR, netlink.DONE):
                     yield message.payload
                     continue
-                with _readable():
-                    answer = netlink.answer(message)
+                answer = netlink.answer(message)
                 if answer.error:
                     raise RefusedError(answer)
                 if interrupted:
@@ -274,9 +262,6 @@ class Kernel:
     def _consistent(self, read: Callable[[], _Read]) -> _Read:
         """Read again what changed while it was read."""
         for _attempt in range(_ATTEMPTS):
-            try:
-                with _readable():
-                    return read()
-            except _InterruptedError:
-                continue
+            with suppress(_InterruptedError), _readable():
+                return read()
         raise KernelError(f"The table changed in each of {_ATTEMPTS} readings; another program keeps writing it.")

@@ -3,6 +3,7 @@
 """Generic netlink, as bytes in and bytes out: messages, attributes, and records of which there are thousands alike.
 
 Numbers and layouts are those of Linux' include/uapi/linux/{netlink,genetlink}.h, in the machine's byte order.
+What cannot be decoded raises MalformedError.
 """
 
 from __future__ import annotations
@@ -73,11 +74,7 @@ def family_request(name: str) -> bytes:
 
 
 def family_number(payload: bytes) -> int:
-    """Return the number of the family that was asked for.
-
-    Raises:
-        MalformedError: the answer has none.
-    """
+    """Return the number of the family that was asked for."""
     number = attributes(payload).get(_FAMILY_ID, b"")
     if len(number) < 2:
         raise MalformedError("the family has no number")
@@ -90,11 +87,7 @@ def string(data: bytes) -> str:
 
 
 def messages(datagram: bytes) -> Iterator[Message]:
-    """Yield the messages of what was received.
-
-    Raises:
-        MalformedError: these are no messages.
-    """
+    """Yield the messages of what was received."""
     offset = 0
     while offset < len(datagram):
         if len(datagram) - offset < _MESSAGE.size:
@@ -110,28 +103,21 @@ def messages(datagram: bytes) -> Iterator[Message]:
 
 
 def answer(received: Message) -> Answer:
-    """Return what an acknowledgement, or the end of a dump, says.
-
-    Raises:
-        MalformedError: it is none.
-    """
+    """Return what an acknowledgement, or the end of a dump, says."""
     payload = received.payload
     if len(payload) < 4:
         if received.type == DONE:
             return Answer(0)
         raise MalformedError("an acknowledgement without an error number")
     error = -int.from_bytes(payload[:4], sys.byteorder, signed=True)
-    words = ""
-    if received.flags & ACK_ATTRIBUTES and received.type == ERROR:
+    if received.type == ERROR and received.flags & ACK_ATTRIBUTES and received.flags & CAPPED:
         # After the header of the request that is answered, which alone is sent back.
-        found = attributes(payload[4 + _MESSAGE.size :]) if received.flags & CAPPED else {}
-        words = string(found.get(1, b""))
-    return Answer(error, words)
+        return Answer(error, string(attributes(payload[4 + _MESSAGE.size :]).get(1, b"")))
+    return Answer(error)
 
 
-def _spans(payload: bytes, start: int = 0) -> Iterator[tuple[int, int, int]]:
+def _spans(payload: bytes, offset: int = 0) -> Iterator[tuple[int, int, int]]:
     """Yield number, first byte and length of each attribute."""
-    offset = start
     while len(payload) - offset >= _ATTRIBUTE.size:
         length, number = _ATTRIBUTE.unpack_from(payload, offset)
         if length < _ATTRIBUTE.size or offset + length > len(payload):
@@ -141,11 +127,7 @@ def _spans(payload: bytes, start: int = 0) -> Iterator[tuple[int, int, int]]:
 
 
 def attributes(payload: bytes) -> dict[int, bytes]:
-    """Return the attributes of a message by their number.
-
-    Raises:
-        MalformedError: these are none.
-    """
+    """Return the attributes of a message by their number."""
     return {number: payload[start : start + length] for number, start, length in _spans(payload)}
 
 
@@ -215,12 +197,7 @@ class Layout:
 
 
 class Decoder:
-    """Reads the fields of messages that are mostly alike.
-
-    Args:
-        outer: number of the attribute that holds the others.
-        fields: what is read in it, two at least.
-    """
+    """Reads ``fields``, two at least, from the nested attribute ``outer`` of messages that are mostly alike."""
 
     def __init__(self, outer: int, fields: Sequence[Field]) -> None:
         self._outer = outer
@@ -228,11 +205,7 @@ class Decoder:
         self._layouts: dict[int, Layout] = {}
 
     def values(self, payload: bytes) -> tuple[Any, ...]:
-        """Return the fields of a message, in their order.
-
-        Raises:
-            MalformedError: it does not hold them.
-        """
+        """Return the fields of a message, in their order."""
         layout = self._layouts.get(len(payload))
         if layout is None or not layout.fits(payload):
             layout = self._layouts[len(payload)] = Layout(payload, self._outer, self._fields)

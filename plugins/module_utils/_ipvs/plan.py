@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator
 from typing import NamedTuple
 
-from .model import Daemon, Destination, DestinationId, Operation, Service, ServiceId, Table, Timeouts
+from .model import Daemon, Destination, DestinationId, Destinations, Operation, Service, ServiceId, Table, Timeouts
 
 ACTIONS = ("add", "update", "remove")
 
@@ -33,14 +33,13 @@ class Plan(NamedTuple):
 def plan(current: Table, desired: Table, *, allow: Collection[str] = ACTIONS, quiesce: bool = False) -> Plan:
     """Return what leads from one table to the other.
 
-    Args:
-        current: what the kernel holds.
-        desired: what it shall hold.
-        allow: actions of which operations are planned; others are left out, with what depends on them.
-        quiesce: take the weight from destinations before they are removed.
+    Operations whose action is not in ``allow`` are left out, with what depends on them. With ``quiesce``,
+    destinations lose their weight before they are removed.
     """
     result = Plan([], [], [], [], [])
-    _plan_services(current, desired, allow, result)
+    _plan_services(current, desired, result)
+    for phase in (result.grow, result.shrink):
+        phase[:] = [operation for operation in phase if operation.action in allow]
     _plan_daemons(current, desired, allow, result)
     changed = Timeouts(*(new if new != old else 0 for old, new in zip(current.timeouts, desired.timeouts)))
     if any(changed) and "update" in allow:
@@ -48,8 +47,7 @@ def plan(current: Table, desired: Table, *, allow: Collection[str] = ACTIONS, qu
     if quiesce:
         for service, destination, value in leaving(current, result.shrink):
             if value.weight:
-                operation = Operation("update", service, destination, value._replace(weight=0))
-                result.quiesce.append(operation)
+                result.quiesce.append(Operation("update", service, destination, value._replace(weight=0)))
     return result
 
 
@@ -65,36 +63,30 @@ def leaving(current: Table, operations: Iterable[Operation]) -> Iterator[tuple[S
             yield operation.service, destination, value
 
 
-def _plan_services(current: Table, desired: Table, allow: Collection[str], result: Plan) -> None:
+def _plan_services(current: Table, desired: Table, result: Plan) -> None:
     for key, service in desired.services.items():
         existing = current.services.get(key)
         if existing is None:
-            if "add" in allow:
-                result.grow.append(Operation("add", key, None, service.settings))
-                result.grow.extend(Operation("add", key, *item) for item in service.destinations.items())
+            result.grow.append(Operation("add", key, None, service.settings))
+            _plan_destinations(key, {}, service.destinations, result)
         elif existing != service:
-            if existing.settings != service.settings and "update" in allow:
+            if existing.settings != service.settings:
                 result.grow.append(Operation("update", key, None, service.settings))
-            _plan_destinations(key, existing, service, allow, result)
-    if "remove" in allow:
-        for key in sorted(current.services.keys() - desired.services.keys()):
-            result.shrink.append(Operation("remove", key, None, None))
+            _plan_destinations(key, existing.destinations, service.destinations, result)
+    for key in sorted(current.services.keys() - desired.services.keys()):
+        result.shrink.append(Operation("remove", key, None, None))
 
 
-def _plan_destinations(
-    service: ServiceId, current: Service, desired: Service, allow: Collection[str], result: Plan
-) -> None:
-    for key, value in desired.destinations.items():
-        existing = current.destinations.get(key)
+def _plan_destinations(service: ServiceId, current: Destinations, desired: Destinations, result: Plan) -> None:
+    for key, value in desired.items():
+        existing = current.get(key)
         if existing is None:
-            if "add" in allow:
-                result.grow.append(Operation("add", service, key, value))
-        elif existing != value and "update" in allow:
+            result.grow.append(Operation("add", service, key, value))
+        elif existing != value:
             phase = result.shrink if value.weight < existing.weight else result.grow
             phase.append(Operation("update", service, key, value))
-    if "remove" in allow:
-        for key in sorted(current.destinations.keys() - desired.destinations.keys()):
-            result.shrink.append(Operation("remove", service, key, None))
+    for key in sorted(current.keys() - desired.keys()):
+        result.shrink.append(Operation("remove", service, key, None))
 
 
 def _plan_daemons(current: Table, desired: Table, allow: Collection[str], result: Plan) -> None:

@@ -7,22 +7,12 @@ It says what ipvsadm itself leaves out of ``ipvsadm --save``: thresholds, daemon
 
 from __future__ import annotations
 
-from .model import (
-    HOST_NETMASKS,
-    Daemon,
-    Destination,
-    Operation,
-    ServiceId,
-    Settings,
-    Table,
-    Timeouts,
-    endpoint,
-)
+from .model import HOST_NETMASKS, Daemon, Destination, Operation, ServiceId, Settings, Table, Timeouts, endpoint
 
 _PROTOCOLS = {"tcp": "-t", "udp": "-u", "sctp": "--sctp-service"}
 _FORWARDINGS = {"nat": "-m", "tun": "-i", "dr": "-g"}
-_COMMANDS = {"service": {"add": "-A", "update": "-E", "remove": "-D"}}
-_COMMANDS["destination"] = {action: letter.lower() for action, letter in _COMMANDS["service"].items()}
+# Of services; those of destinations are in lower case.
+_COMMANDS = {"add": "-A", "update": "-E", "remove": "-D"}
 
 
 def operation(change: Operation) -> str:
@@ -35,12 +25,11 @@ def operation(change: Operation) -> str:
     if change.service is None:
         raise ValueError(f"an operation without a subject: {change}")
     if change.destination is None:
-        words = [_COMMANDS["service"][change.action], _service(change.service)]
+        words = [_COMMANDS[change.action], _service(change.service)]
         if isinstance(value, Settings):
             words += _settings(change.service, value)
     else:
-        server = f"-r {endpoint(*change.destination)}"
-        words = [_COMMANDS["destination"][change.action], _service(change.service), server]
+        words = [_COMMANDS[change.action].lower(), _service(change.service), f"-r {change.destination}"]
         if isinstance(value, Destination):
             words += _destination(value)
     return " ".join(words)

@@ -21,15 +21,10 @@ Where = tuple[ServiceId, DestinationId]
 
 
 def silent(lines: Iterable[str], wanted: Collection[Where], time_out: int, seconds: float) -> Counter[Where]:
-    """Count established connections without a packet for some seconds, by service and destination.
+    """Count established connections without a packet for ``seconds``, by service and destination.
 
     Of TCP services with one address and port: of others the list does not tell which service a connection is of.
-
-    Args:
-        lines: of the kernel's list, with its heading.
-        wanted: services, each with a destination.
-        time_out: seconds that the kernel gives an established connection after each packet.
-        seconds: without a packet.
+    ``time_out`` is the seconds that the kernel gives an established connection after each packet.
     """
     named = {_shown(*where): where for where in wanted if where[0].protocol == "tcp" and where[0].port}
     found: Counter[Where] = Counter()

@@ -22,7 +22,6 @@ from .routers import Holding, muted, on_others
 CONFIGURATION = "/etc/keepalived/keepalived.conf"
 # Of the JSON.
 SCHEMA = 1
-_TUNNELS = ("tunl0", "sit0", "gre0", "ip6tnl0", "ip6gre0")
 
 
 @dataclass(frozen=True)
@@ -94,8 +93,7 @@ class _Audit:
                 for name in self._good
             )
         )
-        order = [*self._readings, *TIERS]
-        place = {name: number for number, name in enumerate(order)}
+        place = {name: number for number, name in enumerate([*self._readings, *TIERS])}
         self._findings.sort(key=lambda one: (place.get(one.node, len(place)), one.subject))
         self._notes.sort(key=lambda one: (place.get(one.node, len(place)), one.subject))
         for name in self._readings:
@@ -152,7 +150,7 @@ class _Audit:
                 words = f"certificate for {' '.join(names) or 'no name'}: {nodes.days(left)}"
                 self._findings.append(Finding(name, one["path"], words, "Renew it, and run site.yml.", "services"))
 
-    def _routers(self) -> list[tuple[Mapping[str, Any], Holding]]:
+    def _routers(self) -> list[Holding]:
         addresses = {name: read["addresses"] for name, read in self._good.items()}
         standby = [
             name
@@ -172,11 +170,11 @@ class _Audit:
             self._keep(muted(router, {name: read["values"] for name, read in self._good.items()}))
             self._keep(holding.findings())
             self._keep(holding.notes())
-            result.append((router, holding))
-            self._keep(on_others(router, addresses, _TUNNELS))
+            result.append(holding)
+            self._keep(on_others(router, addresses))
         return result
 
-    def _tables(self, routers: Sequence[tuple[Mapping[str, Any], Holding]]) -> None:
+    def _tables(self, routers: Sequence[Holding]) -> None:
         states = {}
         names = {
             server["address"]: server["name"]
@@ -185,9 +183,9 @@ class _Audit:
             if server
         }
         for name in self._directors:
-            reading = self._readings.get(name)
-            if name not in self._good or reading is None:
+            if name not in self._good:
                 continue
+            reading = self._readings[name]
             if "services" not in reading.table:
                 words = f"cannot be read: {reading.table.get('msg', 'not asked for')}"
                 self._findings.append(Finding(name, "IPVS", words, "Run site.yml.", "kernel"))
@@ -204,20 +202,20 @@ class _Audit:
                 continue
             expected = _keepalived_table.read(content, CONFIGURATION)
             others = table.kernel(self._said[name].get("static", ()))
-            compared = table.compare(name, expected, current, reading.read["values"], names, others=list(others))
+            compared = table.Comparison(name, reading.read["values"], names)
+            compared.compare(expected, current, others)
             self._findings += compared.findings
             self._notes += compared.notes
             states[name] = compared.states
-            router = next(
-                (one for one in routers if expected.sync_daemon and one[0]["name"] == expected.sync_daemon.router), None
-            )
             if not others:
-                master = router[1].holds(name) if router and len(router[1].holders) == 1 else None
+                daemon = expected.sync_daemon
+                holding = next((one for one in routers if daemon and one.router["name"] == daemon.router), None)
+                master = holding.holds(name) if holding and len(holding.holders) == 1 else None
                 self._keep(table.daemons(name, expected, reading.table["sync_daemons"], master))
                 self._keep(table.timeouts(name, expected, reading.table["timeouts"]))
         self._keep(table.unequal(states))
 
-    def _describe(self, name: str, routers: Sequence[tuple[Mapping[str, Any], Holding]]) -> None:
+    def _describe(self, name: str, routers: Sequence[Holding]) -> None:
         own = [one for one in self._findings if one.node == name]
         described = self._described[name]
         described["tier"] = self._tiers[name]
@@ -229,17 +227,14 @@ class _Audit:
         }
         described["clock"] = self._good[name].get("clock")
         described["ntp_synchronised"] = self._good[name]["ntp_synchronised"]
-        if any(name in router["members"] for router, _holding in routers):
-            described["routers"] = {
-                router["name"]: "MASTER" if holding.holds(name) else "BACKUP"
-                for router, holding in routers
-                if name in router["members"]
-            }
+        joined = [one for one in routers if name in one.router["members"]]
+        if joined:
+            described["routers"] = {one.router["name"]: "MASTER" if one.holds(name) else "BACKUP" for one in joined}
+            vips = {vip.partition("/")[0] for one in routers for vip in one.router["vips"]}
             described["holds"] = [
                 one["address"]
                 for one in self._good[name]["addresses"]
-                if one["interface"] != "lo"
-                and any(one["address"] == vip.partition("/")[0] for router, _h in routers for vip in router["vips"])
+                if one["interface"] != "lo" and one["address"] in vips
             ]
 
 

@@ -75,7 +75,8 @@ def findings(node: str, said: Mapping[str, Any], read: Mapping[str, Any]) -> Ite
     for file in said.get("files", ()):
         yield from _file(node, file, found.get(file["path"], {}))
     for unit in said.get("units", ()):
-        yield from _unit(node, unit, read["units"].get(unit["name"], {}))
+        for words, remedy in _unit(unit["name"], read["units"].get(unit["name"], {})):
+            yield Finding(node, unit["name"], words, remedy, "services")
     for command, done in zip(said.get("commands", ()), read["commands"]):
         if done["rc"]:
             lines = [line for line in done["output"].splitlines() if line.strip()]
@@ -131,25 +132,21 @@ def _redacted(line: str) -> str:
     return _PASSWORD.sub(r"\1********", line)
 
 
-def _unit(node: str, wanted: Mapping[str, Any], found: Mapping[str, Any]) -> Iterator[Finding]:
-    name = wanted["name"]
+def _unit(name: str, found: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    """Yield what is wrong with a unit, and the remedy."""
     if "ActiveState" not in found:
-        yield Finding(node, name, "no answer from systemd", f"Check with systemctl status {name}.", "services")
+        yield "no answer from systemd", f"Check with systemctl status {name}."
         return
     state = found["ActiveState"]
     if state not in ("active", "reloading"):
-        remedy = f"Check journalctl -u {name}, then run systemctl start {name}."
-        yield Finding(node, name, f"is {state}", remedy, "services")
+        yield f"is {state}", f"Check journalctl -u {name}, then run systemctl start {name}."
     enabled = found.get("UnitFileState") or "missing"
     if enabled not in ("enabled", "enabled-runtime", "static", "alias"):
-        words = f"is {enabled}: it does not start at boot"
-        yield Finding(node, name, words, f"systemctl enable {name}", "services")
+        yield f"is {enabled}: it does not start at boot", f"systemctl enable {name}"
     if found.get("NeedDaemonReload") == "yes":
-        words = "its unit file has changed since systemd loaded it"
-        yield Finding(node, name, words, "systemctl daemon-reload", "services")
+        yield "its unit file has changed since systemd loaded it", "systemctl daemon-reload"
     if state == "active" and found.get("Replaced"):
-        words = "runs a binary that has been replaced on disk"
-        yield Finding(node, name, words, f"Restart {name}; on directors, the backup first.", "services")
+        yield "runs a binary that has been replaced on disk", f"Restart {name}; on directors, the backup first."
 
 
 def _room(node: str, rooms: Mapping[str, Any]) -> Iterator[Finding]:
@@ -213,22 +210,17 @@ def clock(
     if measured is None:
         yield Note(node, "clock", "could not be compared")
     elif abs(measured["offset"]) - measured["error"] > limit:
-        words = f"{_offset(measured)} the controller's"
+        direction = "ahead of" if measured["offset"] > 0 else "behind"
+        words = f"{abs(measured['offset']):.2f} s (+/- {measured['error']:.2f} s) {direction} the controller's"
         yield Finding(node, "clock", words, "Synchronise both by NTP.", "node")
     if synchronised is False:
         yield Note(node, "clock", "not synchronised by NTP")
 
 
-def _offset(measured: Mapping[str, float]) -> str:
-    direction = "ahead of" if measured["offset"] > 0 else "behind"
-    return f"{abs(measured['offset']):.2f} s (+/- {measured['error']:.2f} s) {direction}"
-
-
 def tiers(nodes: Iterable[tuple[str, str, str, Mapping[str, str]]]) -> Iterator[Finding]:
     """Yield versions that differ within a tier, among nodes of the same release of the distribution.
 
-    Args:
-        nodes: of each its name, tier, release and versions.
+    Each of ``nodes`` is a name, a tier, a release and versions.
     """
     seen: dict[tuple[str, str, str], dict[str, list[str]]] = {}
     for node, tier, release, own in nodes:

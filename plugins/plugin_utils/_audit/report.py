@@ -15,20 +15,15 @@ _COLUMNS = ("", "declared = rendered", "rendered = kernel", "services", "role", 
 
 def report(audit: Mapping[str, Any]) -> str:
     """Return the table, the findings, what else is to know, and their number."""
+    number = len(audit["findings"])
     parts = [
         list(_table(audit["nodes"])),
-        [line for one in audit["findings"] for line in _finding(one)],
-        [f"  {one['node']}  {one['subject']}: {one['words']}" for one in audit["information"]],
+        [f"{_line(one)}\n      {one['remedy']}" for one in audit["findings"]],
+        [_line(one) for one in audit["information"]],
         [*_versions(audit["nodes"]), *_certificates(audit["nodes"]), *_clocks(audit["nodes"])],
-        [summary(audit)],
+        [f"{counted(number, 'finding')}." if number else "No finding."],
     ]
     return "\n\n".join("\n".join(lines) for lines in parts if lines)
-
-
-def summary(audit: Mapping[str, Any]) -> str:
-    """Return how many findings there are."""
-    number = len(audit["findings"])
-    return f"{counted(number, 'finding')}." if number else "No finding."
 
 
 def _table(nodes: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:
@@ -55,9 +50,8 @@ def _row(name: str, node: Mapping[str, Any]) -> Sequence[str]:
     return (name, *cells, role, holds if len(routers) < 2 else " ".join(node["holds"]) or "no")
 
 
-def _finding(one: Mapping[str, Any]) -> Iterator[str]:
-    yield f"  {one['node']}  {one['subject']}: {one['words']}"
-    yield f"      {one['remedy']}"
+def _line(one: Mapping[str, Any]) -> str:
+    return f"  {one['node']}  {one['subject']}: {one['words']}"
 
 
 def _versions(nodes: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:

@@ -15,6 +15,7 @@ _SEPARATED = (
     "Check that the {member}s receive each other's adverts: their firewalls must allow protocol 112, and their"
     " unicast peers must be each other's addresses."
 )
+_TUNNELS = ("tunl0", "sit0", "gre0", "ip6tnl0", "ip6gre0")
 _BY_HAND = "If it was added by hand: ip address delete {vip} dev INTERFACE."
 
 
@@ -22,10 +23,9 @@ class Holding:
     """One virtual router on all its hosts that could be read.
 
     Args:
-        router: that of the topology.
         addresses: by node, its addresses as the module audit_info returns them.
-        heard: by host, the speakers that the module vrrp_info has heard.
-        unread: hosts that could not be read.
+        heard: by host of the router, the speakers that the module vrrp_info has heard.
+        unread: its hosts that could not be read.
         standby: directors that were told to stand by.
     """
 
@@ -34,10 +34,10 @@ class Holding:
         router: Mapping[str, Any],
         addresses: Mapping[str, Sequence[Mapping[str, str]]],
         heard: Mapping[str, Sequence[Mapping[str, Any]]],
-        unread: Sequence[str] = (),
-        standby: Sequence[str] = (),
+        unread: Sequence[str],
+        standby: Sequence[str],
     ) -> None:
-        self._router = router
+        self.router = router
         self._subject = _subject(router)
         # In place of a node, for what is wrong with all of them.
         self._all, self._member = (
@@ -46,7 +46,7 @@ class Holding:
         self._separated = _SEPARATED.format(member=self._member)
         self._heard = heard
         self._asked = {*addresses, *unread}
-        self._unread = [name for name in unread if name in router["members"]]
+        self._unread = unread
         self._standby = standby
         self._vips = [canonical(vip.partition("/")[0]) for vip in router["vips"]]
         self._held = {
@@ -79,8 +79,8 @@ class Holding:
     def notes(self) -> Iterator[Note]:
         """Yield the directors that are on standby."""
         for name in self._standby:
-            if name in self._router["members"]:
-                yield Note(name, str(self._router["name"]), "on standby: it takes no VIP while another director is up")
+            if name in self.router["members"]:
+                yield Note(name, str(self.router["name"]), "on standby: it takes no VIP while another director is up")
 
     def _about_vips(self) -> Iterator[Finding]:
         for vip, held in self._held.items():
@@ -88,7 +88,7 @@ class Holding:
             if len(holders) > 1:
                 words = f"held by {' and '.join(holders)}"
                 yield Finding(self._all, vip, words, f"{_BY_HAND.format(vip=vip)} {self._separated}", "cluster")
-            elif not set(self._router["members"]) <= self._asked:
+            elif not set(self.router["members"]) <= self._asked:
                 continue  # a director that the limit leaves out may hold it
             elif not holders and not self._unread:
                 words = f"no {self._member} holds it"
@@ -100,12 +100,10 @@ class Holding:
 
     def _about_adverts(self, holder: str) -> Iterator[Finding]:
         for node, speakers in self._heard.items():
-            if node not in self._router["members"]:
-                continue
             heard = [
                 one
                 for one in speakers
-                if one["vrid"] == self._router["vrid"] and one["family"] == self._router["family"] and one["priority"]
+                if one["vrid"] == self.router["vrid"] and one["family"] == self.router["family"] and one["priority"]
             ]
             if node == holder:
                 for one in heard:
@@ -116,7 +114,7 @@ class Holding:
 
     def _of_backup(self, node: str, holder: str, heard: Sequence[Mapping[str, Any]]) -> Iterator[Finding]:
         # IPv6 multicast adverts come from link-local addresses, which the inventory does not have.
-        anonymous = (self._router["mode"], self._router["family"]) == ("multicast", "ipv6")
+        anonymous = (self.router["mode"], self.router["family"]) == ("multicast", "ipv6")
         said = list(heard[:1]) if anonymous else [one for one in heard if self._sender(one) == holder]
         for one in heard:
             if one not in said:
@@ -129,12 +127,12 @@ class Holding:
         yield from self._advert(holder, said[0])
 
     def _advert(self, holder: str, said: Mapping[str, Any]) -> Iterator[Finding]:
-        router = self._router
+        router = self.router
         declared = router["members"][holder]["priority"]
         if said["priority"] != declared and holder not in self._standby:
             words = f"advertises priority {said['priority']}, {declared} declared"
             remedy = "Reload keepalived."
-            if self._tracks():
+            if any(router["track"].values()):
                 words += " (a tracked interface, script, process or file counts)"
                 remedy = "Check what it tracks: journalctl -u keepalived."
             yield Finding(holder, self._subject, words, remedy, "cluster")
@@ -146,11 +144,8 @@ class Holding:
             words = f"uses VRRP version {said['version']}, {router['version']} is declared"
             yield Finding(holder, self._subject, words, "Reload keepalived.", "cluster")
 
-    def _tracks(self) -> bool:
-        return any(self._router["track"].values())
-
     def _sender(self, said: Mapping[str, Any]) -> str:
-        members = self._router["members"]
+        members = self.router["members"]
         return next((name for name, one in members.items() if one["address"] == said["source"]), "")
 
     def _named(self, said: Mapping[str, Any]) -> str:
@@ -165,14 +160,12 @@ def muted(router: Mapping[str, Any], values: Mapping[str, Mapping[str, str | Non
             yield Finding(node, _subject(router), words, "Run site.yml.", "cluster")
 
 
-def on_others(
-    router: Mapping[str, Any], nodes: Mapping[str, Sequence[Mapping[str, str]]], tunnels: Sequence[str]
-) -> Iterator[Finding]:
+def on_others(router: Mapping[str, Any], nodes: Mapping[str, Sequence[Mapping[str, str]]]) -> Iterator[Finding]:
     """Yield the router's VIPs that a node which is none of its hosts would answer ARP for."""
     vips = [vip.partition("/")[0] for vip in router["vips"]]
     for node, addresses in nodes.items():
         for one in addresses:
-            if node in router["members"] or one["address"] not in vips or one["interface"] in ("lo", *tunnels):
+            if node in router["members"] or one["address"] not in vips or one["interface"] in ("lo", *_TUNNELS):
                 continue
             words = f"on {one['interface']}, where clients may reach it directly; it belongs on lo"
             if router["own_hosts"]:

@@ -5,34 +5,20 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any, NamedTuple
+from typing import Any, Optional
 
 from ...module_utils._ipvs.model import HOST_NETMASKS, Destination, DestinationId, Service, ServiceId, Settings, family
 from .._keepalived.table import Expected, ExpectedTable, Server
 from .model import Finding, Note
 
 Services = dict[ServiceId, Service]
+# By subject, a destination's state in words; None where it has a finding already, or directors may differ.
+States = dict[str, Optional[str]]
 _CHECK = "See the reason on the director (journalctl -u keepalived), and try the health check on the server."
 _RELOAD = "Reload keepalived; if that does not help, restart it, the backup first."
 _FIX = "Fix the real servers; they return when their health checks pass."
 _EVEN = "Make the track files equal on all directors: run drain.yml or restore.yml."
 _FIELDS = [name for name in (*Destination._fields, *Settings._fields) if name != "weight"]
-
-
-class State(NamedTuple):
-    """Of one destination on one director, in a word where it is no finding; uneven: directors may differ."""
-
-    words: str
-    found: bool = False
-    uneven: bool = False
-
-
-class Comparison(NamedTuple):
-    """What one director has."""
-
-    findings: list[Finding]
-    notes: list[Note]
-    states: dict[str, State]  # by subject
 
 
 def kernel(parameters: Sequence[Mapping[str, Any]]) -> Services:
@@ -63,33 +49,18 @@ def kernel(parameters: Sequence[Mapping[str, Any]]) -> Services:
     return found
 
 
-def compare(
-    node: str,
-    expected: ExpectedTable,
-    current: Services,
-    files: Mapping[str, str],
-    names: Mapping[str, str],
-    *,
-    others: Sequence[ServiceId] = (),
-) -> Comparison:
-    """Compare a director's table with its configuration.
+class Comparison:
+    """One director's table against its configuration.
 
-    Args:
-        node: the director.
-        expected: what its configuration asks for.
-        current: what the kernel holds.
-        files: the content of track files, by path.
-        names: of real servers, by address.
-        others: services that somebody else manages by declaration.
+    ``files`` are the contents of track files by path, ``names`` those of real servers by address.
     """
-    return _Comparing(node, files, names).table(expected, current, others)
 
-
-class _Comparing:
     def __init__(self, node: str, files: Mapping[str, str], names: Mapping[str, str]) -> None:
+        self.findings: list[Finding] = []
+        self.notes: list[Note] = []
+        self.states: States = {}
         self._node = node
         self._names = names
-        self._result = Comparison([], [], {})
         self._values: dict[str, int] = {}
         for path, text in files.items():
             try:
@@ -98,7 +69,8 @@ class _Comparing:
                 if text:
                     self._find(path, f"the track file holds {text!r}, which is not a number", "Write 0 to it.")
 
-    def table(self, expected: ExpectedTable, current: Services, others: Sequence[ServiceId]) -> Comparison:
+    def compare(self, expected: ExpectedTable, current: Services, others: Services) -> None:
+        """Collect findings, notes and states. ``others`` are services that somebody else manages by declaration."""
         for key, service in expected.services.items():
             if key not in current:
                 self._find(str(key), "not in the kernel", _RELOAD)
@@ -111,11 +83,10 @@ class _Comparing:
             if key not in others:
                 self._find(str(key), "in the kernel, but not declared", "Remove it: ipvsadm -D, or declare it.")
         for where, text in expected.unreadable:
-            self._result.notes.append(Note(self._node, where, f"not understood, and not audited: {text}"))
-        return self._result
+            self.notes.append(Note(self._node, where, f"not understood, and not audited: {text}"))
 
     def _find(self, subject: str, words: str, remedy: str) -> None:
-        self._result.findings.append(Finding(self._node, subject, words, remedy, "kernel"))
+        self.findings.append(Finding(self._node, subject, words, remedy, "kernel"))
 
     def _subject(self, key: ServiceId, name: DestinationId) -> str:
         known = self._names.get(name.address)
@@ -143,25 +114,24 @@ class _Comparing:
         for name, server in service.servers.items():
             subject = self._subject(key, name)
             if name in found and self._differ(subject, server.value, found[name]):
-                self._result.states[subject] = State("", found=True)
-                continue
-            self._result.states[subject] = self._judge(subject, server, found.get(name), service, sorry_active)
+                self.states[subject] = None
+            else:
+                self.states[subject] = self._judge(subject, server, found.get(name), service, sorry_active)
         for name, value in found.items():
             if name in service.servers or (sorry and name == sorry.name):
                 continue
             words = f"in the kernel with weight {value.weight}, but not declared"
             self._find(self._subject(key, name), words, "Remove it: ipvsadm -d, or declare it.")
-            self._result.states[self._subject(key, name)] = State("", found=True)
+            self.states[self._subject(key, name)] = None
         if sorry_active and sorry:
             self._sorry(self._subject(key, sorry.name), service, found)
 
     def _sorry(self, subject: str, service: Expected, found: Mapping[DestinationId, Destination]) -> None:
         serving = [name for name in service.servers if _serves(found.get(name))]
         weight = sum(found[name].weight for name in serving)
-        self._result.states[subject] = State("", found=True)
+        self.states[subject] = None
         if not serving:
-            words = "the sorry server answers: no real server is left"
-            self._find(subject, words, _FIX)
+            self._find(subject, "the sorry server answers: no real server is left", _FIX)
         elif weight >= service.quorum:
             words = f"the sorry server answers too, though {len(serving)} real servers serve"
             # keepalived 2.2.7 leaves an active sorry server behind when it is reloaded.
@@ -172,38 +142,37 @@ class _Comparing:
 
     def _judge(
         self, subject: str, server: Server, found: Destination | None, service: Expected, sorry_active: bool
-    ) -> State:
+    ) -> str | None:
         declared, expected = server.value.weight, server.weight(self._values)
         if found is None:
             words = "not in the kernel: failed its health check"
             if sorry_active and service.quorum > 1:
                 words += f", or the quorum {service.quorum} is not met"
             self._find(subject, words, _CHECK)
-            return State("gone", found=True)
+            return None
         if found.weight == expected:
             return self._as_wanted(subject, server, found.weight)
         if server.dynamic:
-            self._result.notes.append(Note(self._node, subject, f"weight {found.weight}, set by its health check"))
-            return State("", uneven=True)
+            self.notes.append(Note(self._node, subject, f"weight {found.weight}, set by its health check"))
+            return None
         if found.weight == 0 and server.inhibit:
             self._find(subject, "weight 0 in the kernel: failed its health check (inhibit_on_failure)", _CHECK)
         elif found.weight == 0:
             words = f"weight 0 in the kernel, {declared} declared (drained? no track file says so)"
             self._find(subject, words, "Run drain.yml for a persistent drain, or site.yml to restore the weight.")
         elif expected != declared:
-            words = f"weight {found.weight} in the kernel, {expected} by its track file"
-            self._find(subject, words, _RELOAD)
+            self._find(subject, f"weight {found.weight} in the kernel, {expected} by its track file", _RELOAD)
         else:
             self._find(subject, f"weight {found.weight} in the kernel, {declared} declared", "Run site.yml.")
-        return State(f"weight {found.weight}", found=True)
+        return None
 
-    def _as_wanted(self, subject: str, server: Server, weight: int) -> State:
+    def _as_wanted(self, subject: str, server: Server, weight: int) -> str:
         if weight == server.value.weight:
-            return State("not drained" if weight else "weight 0")
+            return "not drained" if weight else "weight 0"
         says = ", ".join(file.path for file in server.files if self._values.get(file.path))
         words = "drained" if not weight else f"weight {weight}, {server.value.weight} declared"
-        self._result.notes.append(Note(self._node, subject, f"{words} (by {says})"))
-        return State("drained" if not weight else f"weight {weight}")
+        self.notes.append(Note(self._node, subject, f"{words} (by {says})"))
+        return "drained" if not weight else f"weight {weight}"
 
 
 def _serves(value: Destination | None) -> bool:
@@ -216,13 +185,13 @@ def _shown(value: Any) -> str:
     return {True: "on", False: "off"}[value] if isinstance(value, bool) else str(value if value != "" else "none")
 
 
-def unequal(states: Mapping[str, Mapping[str, State]]) -> Iterator[Finding]:
+def unequal(states: Mapping[str, States]) -> Iterator[Finding]:
     """Yield what differs between directors although each matches its configuration. States are by director."""
     for subject in dict.fromkeys(subject for own in states.values() for subject in own):
         seen = {node: own[subject] for node, own in states.items() if subject in own}
-        if any(state.found or state.uneven for state in seen.values()) or len({*seen.values()}) < 2:
+        if None in seen.values() or len({*seen.values()}) < 2:
             continue
-        words = ", ".join(f"{state.words} on {node}" for node, state in seen.items())
+        words = ", ".join(f"{state} on {node}" for node, state in seen.items())
         yield Finding("directors", subject, words, _EVEN, "cluster")
 
 

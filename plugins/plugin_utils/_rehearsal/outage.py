@@ -73,15 +73,13 @@ class Reading:
 
 def sample(line: str) -> Sample:
     """Return the sample that a line of the probe's output holds."""
-    fields: dict[str, Any] = json.loads(line)
-    return Sample(**fields)
+    return Sample(**json.loads(line))
 
 
 def samples(output: str | Iterable[Mapping[str, Any]]) -> list[Sample]:
     """Return the samples that a probe has written, or returned.
 
-    Raises:
-        TypeError, ValueError: it is no probe's output. A last line that has not been written whole is left out.
+    Raises TypeError or ValueError for anything else. A last line that has not been written whole is left out.
     """
     if isinstance(output, str):
         output = [json.loads(line) for line in output.splitlines(keepends=True) if line.endswith("\n")]
@@ -103,10 +101,6 @@ def percentile(values: Sequence[float], percent: float) -> float:
     return sorted(values)[max(rank, 1) - 1]
 
 
-def _span(times: Sequence[float]) -> float:
-    return times[-1] - times[0] if times else 0.0
-
-
 def read(samples: Iterable[Sample], timeout_s: float) -> Reading:
     """Return what ``samples`` show; ``timeout_s`` is the probe's."""
     ordered = within(samples)
@@ -118,7 +112,7 @@ def read(samples: Iterable[Sample], timeout_s: float) -> Reading:
         failed=len(bad),
         errors=dict(Counter(one.error for one in bad).most_common()),
         servers=dict(sorted(Counter(one.server for one in good).items())),
-        outage_s=round(_span([one.at for one in bad]), 3),
+        outage_s=round(bad[-1].at - bad[0].at, 3) if bad else 0.0,
         longest_gap_s=round(max((b.at - a.at for a, b in zip(good, good[1:])), default=0.0), 3),
         latency=Latency(
             p50_s=percentile(took, 50),

@@ -7,7 +7,7 @@ from __future__ import annotations
 import ipaddress
 import json
 import math
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 from .._topology.tiers import TIERS
@@ -43,11 +43,7 @@ class Reading(NamedTuple):
 
 
 def read(text: str, vips: Sequence[str]) -> Reading:
-    """Read what playbooks/vars/rehearse.yml has a director say.
-
-    Raises:
-        ValueError: it is something else.
-    """
+    """Read what playbooks/vars/rehearse.yml has a director say; raise ValueError for anything else."""
     # Ansible takes the last line's end away, and with an empty table that of the last divider.
     active, container, addresses, rules = f"{text}\n".split("=\n")
     interfaces = {
@@ -339,17 +335,10 @@ def difference(text: str, plan: Mapping[str, Any], name: str) -> str:
         now = read(text, plan["vips"]).state
     except (KeyError, ValueError):
         return f"{name} does not report its state"
-    before = State(**plan["states"][name])
-    fixed = set(plan["fixed_vips"])
-    return "; ".join(_differences(name, before, now, fixed))
-
-
-def _differences(name: str, before: State, now: State, fixed: set[str]) -> Iterator[str]:
-    if not now.active:
-        yield f"keepalived of {name} is not active"
-    for vip in sorted(fixed & (set(before.vips) - set(now.vips))):
-        yield f"{name} does not hold {vip}"
-    for vip in sorted(fixed & (set(now.vips) - set(before.vips))):
-        yield f"{name} holds {vip}"
+    before, fixed = State(**plan["states"][name]), set(plan["fixed_vips"])
+    found = [] if now.active else [f"keepalived of {name} is not active"]
+    found += [f"{name} does not hold {vip}" for vip in sorted(fixed & (set(before.vips) - set(now.vips)))]
+    found += [f"{name} holds {vip}" for vip in sorted(fixed & (set(now.vips) - set(before.vips)))]
     if before.rules != now.rules:
-        yield f"the IPVS table of {name} has changed: {'; '.join(sorted(set(before.rules) ^ set(now.rules)))}"
+        found.append(f"the IPVS table of {name} has changed: {'; '.join(sorted(set(before.rules) ^ set(now.rules)))}")
+    return "; ".join(found)

@@ -61,21 +61,6 @@ def changes(text: str, address: str) -> list[Change]:
     return found
 
 
-class _Clock:
-    """Times of other hosts on the probe's clock."""
-
-    def __init__(self, probe: str, offsets: Mapping[str, Offset]) -> None:
-        self._offsets = {CONTROLLER: Offset(0, 0), **offsets}
-        self.probe = probe
-
-    def mark(self, mark: Mark) -> Mark:
-        if mark.host == self.probe:
-            return mark
-        there, here = self._offsets[mark.host], self._offsets[self.probe]
-        uncertainty = mark.uncertainty_s + there.uncertainty_s + here.uncertainty_s
-        return Mark(mark.at - there.offset_s + here.offset_s, mark.host, uncertainty)
-
-
 class _Order(NamedTuple):
     """What happened when, on the probe's clock."""
 
@@ -86,10 +71,18 @@ class _Order(NamedTuple):
 
 
 def _order(plan: Mapping[str, Any], seen: Seen) -> _Order:
-    clock = _Clock(plan["probe"], seen.offsets)
-    killed = clock.mark(seen.killed)
+    offsets = {CONTROLLER: Offset(0, 0), **seen.offsets}
+
+    def on_probe(mark: Mark) -> Mark:
+        if mark.host == plan["probe"]:
+            return mark
+        there, here = offsets[mark.host], offsets[plan["probe"]]
+        uncertainty = mark.uncertainty_s + there.uncertainty_s + here.uncertainty_s
+        return Mark(mark.at - there.offset_s + here.offset_s, mark.host, uncertainty)
+
+    killed = on_probe(seen.killed)
     watched: dict[str, list[tuple[Mark, bool]]] = {
-        name: [(clock.mark(Mark(one.at, name)), one.came) for one in changes(text, plan["address"])]
+        name: [(on_probe(Mark(one.at, name)), one.came) for one in changes(text, plan["address"])]
         for name, text in seen.watched.items()
     }
     took = [
@@ -104,7 +97,7 @@ def _order(plan: Mapping[str, Any], seen: Seen) -> _Order:
         again = [mark for mark, came in watched.get(plan["director"], ()) if came and mark.at > moved.at]
         left = [mark for mark, came in watched.get(moved.host, ()) if not came and mark.at > moved.at]
         returned = max(again, default=None) or max(left, default=None)
-    return _Order(killed, moved, clock.mark(seen.restored) if seen.restored else None, returned)
+    return _Order(killed, moved, on_probe(seen.restored) if seen.restored else None, returned)
 
 
 def report(plan: Mapping[str, Any], seen: Seen) -> dict[str, Any]:
@@ -116,8 +109,9 @@ def report(plan: Mapping[str, Any], seen: Seen) -> dict[str, Any]:
     outage_s = _outage_s(plan, phases["takeover"])
     limit_s = round(plan["bound_s"] + plan["tolerance"], 4)
     holders = _holders(plan, seen)
-    trouble = [*seen.trouble, *([] if len(holders) == 1 or not holders else [_many(plan, holders)])]
-    failed_before = readings["baseline"].failed
+    trouble = list(seen.trouble)
+    if len(holders) > 1:
+        trouble.append(f"{' and '.join(holders)} hold {plan['address']} at once")
     verdict = "broken off" if trouble else "held" if outage_s <= limit_s else "exceeded"
     begun_at = min((one.at for one in seen.samples), default=order.killed.at)
     return {
@@ -144,7 +138,7 @@ def report(plan: Mapping[str, Any], seen: Seen) -> dict[str, Any]:
         "holder_before": plan["director"],
         "holder_after": holders[0] if len(holders) == 1 else "",
         "trouble": trouble,
-        "notes": list(_notes(plan, order, whole, failed_before)),
+        "notes": list(_notes(plan, order, whole, readings["baseline"].failed)),
     }
 
 
@@ -189,10 +183,6 @@ def _holders(plan: Mapping[str, Any], seen: Seen) -> list[str]:
         if state.vips:
             found.append(name)
     return found
-
-
-def _many(plan: Mapping[str, Any], holders: Sequence[str]) -> str:
-    return f"{' and '.join(holders)} hold {plan['address']} at once"
 
 
 def _iso(at: float) -> str:

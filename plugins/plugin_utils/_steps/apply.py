@@ -29,13 +29,7 @@ class FailedError(Exception):
 
 
 class Applier:
-    """One task's work.
-
-    Args:
-        ask: returns the host's answer for each step: module_utils/_step_state.py.
-        do: runs the action of a step.
-        check: whether this is check mode.
-    """
+    """One task's work. ``ask`` returns the host's answers (module_utils/_step_state.py); ``do`` runs a step."""
 
     def __init__(self, ask: Callable[[], list[Result]], do: Callable[[Step], Result], check: bool) -> None:
         self.result: Result = {"changed_names": [], "changes": [], "unread": [], "diff": []}
@@ -49,8 +43,7 @@ class Applier:
     def apply(self, steps: Sequence[Step], reload: bool) -> None:
         """Do what is left, in order. Without ``reload``, units that need a reload are only listed.
 
-        Raises:
-            FailedError: at the first step that fails.
+        Raises FailedError at the first step that fails.
         """
         answers = self._ask()
         stale: dict[str, str] = {}

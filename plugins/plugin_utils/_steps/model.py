@@ -99,11 +99,7 @@ class Step:
 
 
 def steps(arguments: Mapping[str, Any]) -> list[Step]:
-    """Return the steps of a task, without those whose ``when`` is false. Units that go come before their files.
-
-    Raises:
-        StepError: a step is invalid.
-    """
+    """Return the steps of a task, without those whose ``when`` is false. Units that go come before their files."""
     unknown = sorted(set(arguments) - {"steps", "role", "present", "reload", "audit"})
     declared = arguments.get("steps")
     if unknown or not isinstance(declared, list):
