@@ -17,3 +17,5 @@ deprecated_features:
     ``monitor_errors``, ``nginx_certificates``, ``nginx_configuration``, ``nginx_errors``, ``php_errors`` and
     ``php_pools`` are no longer used by the roles. They keep working, but get no new options. Use the playbook
     ``validate`` to check variables.
+bugfixes:
+  - nginx role - an empty ``certificate`` or ``key`` gets an error with a remedy, not a traceback.

@@ -114,7 +114,7 @@ def _redirect(entry: Entry, tls: Tls | None) -> str:
 def _tls(entry: Entry) -> Tls:
     one = Entry(entry.problems, f"{entry.item}, tls", entry.mapping("tls"), TLS_KEYS)
     for key in ("certificate", "key"):
-        if not isinstance(one.get(key), str):
+        if not one.get(key) or not isinstance(one.get(key), str):
             one.problem(f"no {key}.", "Write its absolute path on the controller, or its content in PEM.")
     remote = one.boolean("remote", False)
     given = {key: str(one.get(key, "")) for key in ("certificate", "key")}

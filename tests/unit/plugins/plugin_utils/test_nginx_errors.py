@@ -318,6 +318,11 @@ def test_nothing_is_wrong(name: str) -> None:
         ),
         # TLS
         (
+            {"sites": [site(tls={"certificate": "/c", "key": ""})]},
+            f"{SITE}, tls: no key.",
+            "Write its absolute path on the controller, or its content in PEM.",
+        ),
+        (
             {"sites": [site(tls={"key": "/k", "remote": True})]},
             f"{SITE}, tls: no certificate.",
             "Write its absolute path on the controller, or its content in PEM.",
