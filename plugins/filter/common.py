@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Container
+from collections.abc import Callable, Container, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -16,11 +16,14 @@ from ansible.plugins.loader import callback_loader
 from ..plugin_utils._adopt.inventory import adopted
 from ..plugin_utils._audit.filters import audit_findings, audit_questions, audit_report
 from ..plugin_utils._interfaces import interface_with
+from ..plugin_utils._inventory import plain, topologies
 from ..plugin_utils._inventory_sources import all_hosts
+from ..plugin_utils._keepalived.pool import changes
 from ..plugin_utils._monitor import monitor_peer_secret, monitor_urls
 from ..plugin_utils._php.role import php_settings
 from ..plugin_utils._steps.footprint import of_role as footprint
 from ..plugin_utils._topology.tiers import TIERS
+from ..plugin_utils._validate import topology, topology_errors
 
 
 def cluster_groups(groups: Container[str], retired: bool = False) -> list[str]:
@@ -38,6 +41,16 @@ def readable(text: str) -> str | list[str]:
     return text if form == "yaml" else text.splitlines()
 
 
+def pool_changes(
+    table: Sequence[Mapping[str, Any]],
+    virtual_services: Sequence[Mapping[str, Any]],
+    keepalived: str | None = None,
+    weighed: Sequence[str] = (),
+) -> dict[str, Any]:
+    former = None if keepalived is None else str(keepalived)
+    return changes(plain(table), plain(virtual_services), former, plain(weighed))._asdict()
+
+
 class FilterModule:
     def filters(self) -> dict[str, Callable[..., Any]]:
         return {
@@ -53,5 +66,9 @@ class FilterModule:
             "monitor_peer_secret": monitor_peer_secret,
             "monitor_urls": monitor_urls,
             "php_settings": php_settings,
+            "pool_changes": pool_changes,
             "readable": readable,
+            "topologies": topologies,
+            "topology": topology,
+            "topology_errors": topology_errors,
         }

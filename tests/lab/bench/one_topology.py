@@ -21,8 +21,7 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
 from ansible.vars.hostvars import HostVars
 from ansible.vars.manager import VariableManager
-from ansible_collections.lvs.ha_web.plugins.filter.topology import topology
-from ansible_collections.lvs.ha_web.plugins.filter.topology_errors import topology_errors
+from ansible_collections.lvs.ha_web.plugins.filter.common import topology, topology_errors
 
 ROLE = Path(__file__).resolve().parents[3] / "roles/keepalived"
 

@@ -23,7 +23,7 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.utils.display import Display
 from ansible.vars.hostvars import HostVars
 from ansible.vars.manager import VariableManager
-from ansible_collections.lvs.ha_web.plugins.filter.topology_errors import topology_errors
+from ansible_collections.lvs.ha_web.plugins.filter.common import topology_errors
 from ansible_collections.lvs.ha_web.plugins.plugin_utils import _inventory, _roles
 
 DNS = {"web1.example.org": "192.0.2.21", "web2.example.org": "192.0.2.22"}

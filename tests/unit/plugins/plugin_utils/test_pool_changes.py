@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.filter.pool_changes import pool_changes
+from ansible_collections.lvs.ha_web.plugins.filter.common import pool_changes
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs import declaration
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from unit.support.topology_inventories import VIP, long, service
