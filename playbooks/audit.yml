@@ -41,9 +41,15 @@
 
     - name: Audit each role
       ansible.builtin.include_tasks: tasks/audit_role.yml
-      loop: "{{ audit_node.roles + ['packages'] }}"
+      loop: "{{ audit_node.roles }}"
       loop_control:
         loop_var: audit_role
+
+    # It reads the other roles' results. Ansible merges the loops of all hosts, so the last item need not run last.
+    - name: Audit the role packages
+      ansible.builtin.include_tasks: tasks/audit_role.yml
+      vars:
+        audit_role: packages
 
     - name: Listen for VRRP adverts
       lvs.ha_web.vrrp_info:

@@ -7,8 +7,8 @@ minor_changes:
     Tasks and plays have new names, and many messages are reworded. Adjust ``--start-at-task`` and scripts that match
     the output.
   - >-
-    php, apache and nginx roles - in a playbook of your own, each role reloads its daemon when it ends, not at the end of
-    the play. ``site`` still reloads them together, after all three have accepted their configuration.
+    php, apache and nginx roles - in a playbook of your own, each role reloads its daemon when it ends, not at the end
+    of the play. ``site`` still reloads them together, after all three have accepted their configuration.
   - nginx role - ``nginx_apache_files`` is undefined unless you set it. Without it nginx is configured as before.
 deprecated_features:
   - >-

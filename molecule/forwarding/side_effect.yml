@@ -14,7 +14,7 @@
         name: lvs.ha_web.realserver
         tasks_from: release
       vars:
-        __realserver: {units: []}
+        __realserver_config: {units: []}
 
     - name: Look for what is left
       ansible.builtin.shell:

@@ -8,17 +8,22 @@
   vars:
     lab_roles:
       alone: [nfs, php, apache, nginx, eaccelerator]
-      store: [packages, nfs]
-      lvs1: [packages, firewall, ipvsadm, handover, keepalived]
-      web1: [packages, firewall, nginx, realserver]
+      store: [nfs]
+      lvs1: [firewall, ipvsadm, handover, keepalived]
+      web1: [firewall, nginx, realserver]
     lab_said: "{{ audit_roles.values() | list }}"
   vars_files: ["vars/less/{{ inventory_hostname if inventory_hostname in ['alone', 'store'] else 'cluster' }}.yml"]
   tasks:
-    - name: Ask each role
+    - name: Audit each role
       ansible.builtin.include_tasks: ../../playbooks/tasks/audit_role.yml
       loop: "{{ lab_roles[inventory_hostname] }}"
       loop_control:
         loop_var: audit_role
+
+    - name: Audit the role packages
+      ansible.builtin.include_tasks: ../../playbooks/tasks/audit_role.yml
+      vars:
+        audit_role: packages
 
     - name: See that none has found anything
       ansible.builtin.assert:

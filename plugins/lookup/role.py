@@ -23,7 +23,7 @@ options:
 EXAMPLES = r"""
 - name: Compute Apache's configuration
   ansible.builtin.set_fact:
-    __apache: "{{ lookup('lvs.ha_web.role', 'apache', listening=__apache_listening.stdout) }}"
+    __apache_config: "{{ lookup('lvs.ha_web.role', 'apache', listening=__apache_listening.stdout) }}"
   no_log: true
 """
 

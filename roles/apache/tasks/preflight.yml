@@ -11,11 +11,11 @@
 
 - name: Compute Apache's configuration
   ansible.builtin.set_fact:
-    __apache: "{{ lookup('lvs.ha_web.role', 'apache', listening=__apache_listening.stdout) }}"
+    __apache_config: "{{ lookup('lvs.ha_web.role', 'apache', listening=__apache_listening.stdout) }}"
   no_log: true
 
 - name: Check that Apache's settings are valid and its ports are free
   ansible.builtin.assert:
-    that: not __apache.errors
-    fail_msg: "{{ __apache.errors }}"
+    that: not __apache_config.errors
+    fail_msg: "{{ __apache_config.errors }}"
     quiet: true

@@ -29,4 +29,4 @@ __apache_health_path: /health
 __apache_trusted: "{{ ['127.0.0.1', '::1'] + apache_trusted_proxies }}"
 
 # For the other entry points. preflight.yml replaces it with a fact, so that a run computes it once.
-__apache: "{{ lookup('lvs.ha_web.role', 'apache') }}"
+__apache_config: "{{ lookup('lvs.ha_web.role', 'apache') }}"

@@ -6,7 +6,7 @@
 
 - name: Audit the applications' releases
   lvs.ha_web.release_plan:
-    applications: "{{ __application.chosen }}"
+    applications: "{{ __application_config.chosen }}"
     answers: "{{ __application_answers }}"
     hosts: ["{{ inventory_hostname }}"]
     wanted: audit

@@ -4,7 +4,7 @@
 - name: Check that the new folders are empty, and record the moves
   lvs.ha_web.release:
     step: begin
-    applications: "{{ __application.chosen }}"
+    applications: "{{ __application_config.chosen }}"
     plan: "{{ item }}"
   loop: "{{ __application_plans | selectattr('moves') }}"
   loop_control:

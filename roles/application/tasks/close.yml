@@ -5,5 +5,5 @@
 - name: Remove files and links that are no longer declared, and finish moves
   lvs.ha_web.release:
     step: close
-    applications: "{{ __application.chosen }}"
-    declared: "{{ __application.declared }}"
+    applications: "{{ __application_config.chosen }}"
+    declared: "{{ __application_config.declared }}"

@@ -4,8 +4,8 @@
 - name: Read the installed releases
   lvs.ha_web.release: &look
     step: look
-    applications: "{{ __application.chosen }}"
-    declared: "{{ __application.declared }}"
+    applications: "{{ __application_config.chosen }}"
+    declared: "{{ __application_config.declared }}"
   register: __application_seen
 
 - name: Choose a leader

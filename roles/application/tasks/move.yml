@@ -8,7 +8,7 @@
 - name: Copy the files to their new folders
   lvs.ha_web.release:
     step: copy
-    applications: "{{ __application.chosen }}"
+    applications: "{{ __application_config.chosen }}"
     plan: "{{ item }}"
   loop: "{{ __application_plans | selectattr('moves') }}"
   loop_control:

@@ -5,7 +5,7 @@
 - name: Fetch the release from a server that has it
   lvs.ha_web.release:
     step: fetch
-    applications: "{{ __application.chosen }}"
+    applications: "{{ __application_config.chosen }}"
     plan: "{{ __application_plan }}"
     archive: "{{ __application_plan.archive }}"
   delegate_to: "{{ __application_plan.holder or inventory_hostname }}"
@@ -16,7 +16,7 @@
 - name: Install the release
   module_defaults:
     lvs.ha_web.release:
-      applications: "{{ __application.chosen }}"
+      applications: "{{ __application_config.chosen }}"
       plan: "{{ __application_plan }}"
   block:
     - name: Unpack and warm up {{ __application_plan.release }}

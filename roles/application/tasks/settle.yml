@@ -5,4 +5,4 @@
 - name: Remove files and links that are no longer declared, and update owners
   lvs.ha_web.release:
     step: settle
-    applications: "{{ __application.chosen }}"
+    applications: "{{ __application_config.chosen }}"

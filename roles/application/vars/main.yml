@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-__application: "{{ lookup('lvs.ha_web.role', 'application') }}"
+__application_config: "{{ lookup('lvs.ha_web.role', 'application') }}"
 
 # The cluster's web servers that are still in this run.
 __application_hosts: "{{ ha_web_topology.groups.web | select('in', ansible_play_hosts) }}"

@@ -11,4 +11,4 @@
   ansible.builtin.import_tasks: preflight.yml
 
 - name: Audit the opcode cache
-  ansible.builtin.include_tasks: "{{ __eaccelerator.provider }}/audit.yml"
+  ansible.builtin.include_tasks: "{{ __eaccelerator_config.provider }}/audit.yml"

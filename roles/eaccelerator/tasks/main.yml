@@ -5,4 +5,4 @@
   ansible.builtin.import_tasks: preflight.yml
 
 - name: Set up the opcode cache
-  ansible.builtin.include_tasks: "{{ __eaccelerator.provider }}.yml"
+  ansible.builtin.include_tasks: "{{ __eaccelerator_config.provider }}.yml"

@@ -25,15 +25,15 @@
 
 - name: Compute the opcode cache's configuration
   ansible.builtin.set_fact:
-    __eaccelerator: "{{ lookup('lvs.ha_web.role', 'eaccelerator', version=__eaccelerator_version) }}"
+    __eaccelerator_config: "{{ lookup('lvs.ha_web.role', 'eaccelerator', version=__eaccelerator_version) }}"
 
 - name: Check the opcode cache's settings
   ansible.builtin.assert:
-    that: not __eaccelerator.errors
-    fail_msg: "{{ __eaccelerator.errors }}"
+    that: not __eaccelerator_config.errors
+    fail_msg: "{{ __eaccelerator_config.errors }}"
     quiet: true
 
 - name: Fail if eAccelerator's source is missing
   ansible.builtin.fail:
     msg: eAccelerator must be built for PHP {{ __eaccelerator_version }}. Give its source in eaccelerator_native.
-  when: __eaccelerator.provider == 'native' and eaccelerator_native is falsy
+  when: __eaccelerator_config.provider == 'native' and eaccelerator_native is falsy

@@ -22,43 +22,43 @@ __eaccelerator_role:
 # OPcache and APCu in its place.
 __eaccelerator_compat_steps:
   - apt: {name: "php{{ __php_version }}-apcu"}
-    when: "{{ __eaccelerator.prepends is truthy }}"
+    when: "{{ __eaccelerator_config.prepends is truthy }}"
     read_by: &php "{{ __php_service_name }}"
   - &directories
     file: {path: "{item}", state: directory}
     each: ["{{ __eaccelerator_directory | dirname }}", "{{ __eaccelerator_directory }}"]
   # Scripts elsewhere may not inspect the cache. The folder may be the user's.
-  - file: {path: "{{ __eaccelerator.admin_path }}", state: directory, owner: null, group: null, mode: null}
-    when: "{{ __eaccelerator.admin_path != __eaccelerator_directory }}"
+  - file: {path: "{{ __eaccelerator_config.admin_path }}", state: directory, owner: null, group: null, mode: null}
+    when: "{{ __eaccelerator_config.admin_path != __eaccelerator_directory }}"
   # Reloads PHP-FPM: without check_mtime it would keep the old scripts.
   - copy: {src: compat/, dest: "{item}"}
-    each: "{{ [__eaccelerator_directory, __eaccelerator.admin_path] | unique }}"
+    each: "{{ [__eaccelerator_directory, __eaccelerator_config.admin_path] | unique }}"
     read_by: *php
   # Read at each call, without a reload: it lists the other web servers, and changes whenever one is added.
   - template:
       src: configuration.php.j2
-      dest: "{{ __eaccelerator.admin_path }}/configuration.php"
-      group: "{{ __eaccelerator.group }}"
+      dest: "{{ __eaccelerator_config.admin_path }}/configuration.php"
+      group: "{{ __eaccelerator_config.group }}"
       mode: "0640"
     secret: true
   - file:
-      path: "{{ __eaccelerator.cache_dir }}"
+      path: "{{ __eaccelerator_config.cache_dir }}"
       state: directory
-      owner: "{{ __eaccelerator.user }}"
-      group: "{{ __eaccelerator.group }}"
+      owner: "{{ __eaccelerator_config.user }}"
+      group: "{{ __eaccelerator_config.group }}"
       mode: "0700"
-    when: "{{ __eaccelerator.cache_dir is truthy }}"
+    when: "{{ __eaccelerator_config.cache_dir is truthy }}"
   - file: {path: "{{ __eaccelerator_pools }}", state: directory}
     purge: "*.conf"
   - template: {src: blacklist.j2, dest: "{{ __eaccelerator_pools }}/blacklist"}
-    present: "{{ __eaccelerator.excluded is truthy }}"
+    present: "{{ __eaccelerator_config.excluded is truthy }}"
     read_by: *php
   - template: {src: prepend.php.j2, dest: "{{ __eaccelerator_pools }}/{item[pool]}.php"}
-    each: "{{ __eaccelerator.prepends }}"
+    each: "{{ __eaccelerator_config.prepends }}"
     read_by: *php
   # php-fpm.conf reads it in the section of its pool.
   - template: {src: pool.conf.j2, dest: "{{ __eaccelerator_pools }}/{item[pool]}.conf"}
-    each: "{{ __eaccelerator.prepends }}"
+    each: "{{ __eaccelerator_config.prepends }}"
     read_by: *php
   - template:
       src: compat.ini.j2
@@ -69,12 +69,12 @@ __eaccelerator_compat_steps:
 __eaccelerator_reloaded_steps:
   - file: {path: "{{ __eaccelerator_pools }}", state: directory}
     purge: "*.php"
-    keep: "{{ __eaccelerator.prepends | map(attribute='pool') | map('regex_replace', '$', '.php') }}"
+    keep: "{{ __eaccelerator_config.prepends | map(attribute='pool') | map('regex_replace', '$', '.php') }}"
 # Empty where PHP-FPM does not run, as in check mode on a bare node.
 __eaccelerator_answer: "{{ __eaccelerator_proof.answer | default({}) }}"
 __eaccelerator_in_force: "{{ __eaccelerator_answer.settings | default({}) }}"
-__eaccelerator_mismatches: "{{ __eaccelerator.ini.items() | difference(__eaccelerator_in_force.items())
-  | rejectattr(0, 'in', __eaccelerator.overridden) }}"
+__eaccelerator_mismatches: "{{ __eaccelerator_config.ini.items() | difference(__eaccelerator_in_force.items())
+  | rejectattr(0, 'in', __eaccelerator_config.overridden) }}"
 __eaccelerator_problem:
   subject: "{{ __php_service_name }}"
   words: does not run with {{ __eaccelerator_mismatches | map('join', ' = ') | join(', ') }}
@@ -83,8 +83,8 @@ __eaccelerator_problem:
 __eaccelerator_script_settings:
   node: "{{ inventory_hostname }}"
   provider: compat
-  directives: "{{ __eaccelerator.directives }}"
-  settings: "{{ __eaccelerator.ini | list }}"
+  directives: "{{ __eaccelerator_config.directives }}"
+  settings: "{{ __eaccelerator_config.ini | list }}"
   peers: "{{ __eaccelerator_peers if __eaccelerator_port else {} }}"
   secret: "{{ eaccelerator_control_secret }}"
 
@@ -138,12 +138,12 @@ __eaccelerator_proved_steps:
 
 # ansible_local.ha_web_eaccelerator, for both providers. If a host has several PHPs, it describes the first.
 __eaccelerator_fact:
-  provider: "{{ __eaccelerator.provider }}"
+  provider: "{{ __eaccelerator_config.provider }}"
   effective: "{{ eaccelerator_effective }}"
-  socket: "{{ __eaccelerator.socket | default(eaccelerator_native.socket) }}"
-  admin_path: "{{ __eaccelerator.admin_path | default('') }}"
+  socket: "{{ __eaccelerator_config.socket | default(eaccelerator_native.socket) }}"
+  admin_path: "{{ __eaccelerator_config.admin_path | default('') }}"
 __eaccelerator_fact_steps:
   - file: {path: /etc/ansible, state: directory, owner: null, group: null, mode: null}
   - file: {path: /etc/ansible/facts.d, state: directory}
   - copy: {content: "{{ __eaccelerator_fact | to_nice_json }}\n", dest: /etc/ansible/facts.d/ha_web_eaccelerator.fact}
-    when: "{{ __eaccelerator.provider == 'compat' or __eaccelerator_build.first }}"
+    when: "{{ __eaccelerator_config.provider == 'compat' or __eaccelerator_build.first }}"

@@ -3,12 +3,13 @@
 ---
 - name: Compute the exporters' configuration
   ansible.builtin.set_fact:
-    __exporter: "{{ lookup('lvs.ha_web.role', 'exporter', release=ansible_facts['distribution_major_version']) }}"
+    __exporter_config: "{{ lookup('lvs.ha_web.role', 'exporter',
+      release=ansible_facts['distribution_major_version']) }}"
 
 - name: Check the exporters' settings
   ansible.builtin.assert:
-    that: not __exporter.errors
-    fail_msg: "{{ __exporter.errors }}"
+    that: not __exporter_config.errors
+    fail_msg: "{{ __exporter_config.errors }}"
     quiet: true
 
 # Without nginx there is no folder, without the role eaccelerator no fact.

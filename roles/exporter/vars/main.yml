@@ -3,13 +3,14 @@
 ---
 __exporter_steps: "{{ __exporter_steps_of_all + (__exporter_steps_of_directors if __exporter_directs else []) }}"
 __exporter_steps_of_all:
-  - apt: {name: "{{ __exporter.daemons | map(attribute='unit') + (['openssl'] if __exporter_certified else []) }}"}
+  - apt:
+      name: "{{ __exporter_config.daemons | map(attribute='unit') + (['openssl'] if __exporter_certified else []) }}"
   - apt: {name: [python3]}
   # They listen at the management address alone.
   - file: {path: "/etc/systemd/system/{item[unit]}.service.d", state: directory}
-    each: "{{ __exporter.daemons }}"
+    each: "{{ __exporter_config.daemons }}"
   - template: {src: exporter.conf.j2, dest: "/etc/systemd/system/{item[unit]}.service.d/ha-web.conf"}
-    each: "{{ __exporter.daemons }}"
+    each: "{{ __exporter_config.daemons }}"
     restarts: "{item[unit]}"
   - file: {path: "{{ __exporter_programs }}", state: directory}
     purge: "**"
@@ -41,7 +42,7 @@ __exporter_steps_of_all:
     present: "{{ __exporter_cache.provider | default('') == 'compat' and __exporter_cache.admin_path != '' }}"
     when: "{{ __exporter_web }}"
   - systemd_service: {name: "{item[unit]}", state: started, enabled: true}
-    each: "{{ __exporter.daemons }}"
+    each: "{{ __exporter_config.daemons }}"
   - systemd_service: {name: ha-web-disks, state: started, enabled: true}
   - systemd_service: {name: ha-web-certificates.timer, state: started, enabled: true}
     when: "{{ __exporter_certified }}"

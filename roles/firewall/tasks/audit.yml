@@ -3,8 +3,8 @@
 ---
 - name: Check that the firewall rules are valid
   ansible.builtin.assert:
-    that: not __firewall.errors
-    fail_msg: "{{ __firewall.errors }}"
+    that: not __firewall_config.errors
+    fail_msg: "{{ __firewall_config.errors }}"
     quiet: true
 
 - name: Audit the firewall
@@ -16,4 +16,4 @@
   no_log: true
   vars:
     # Ports that an earlier run has left open count as drift.
-    __firewall_ruleset: "{{ __firewall.declared }}"
+    __firewall_ruleset: "{{ __firewall_config.declared }}"

@@ -9,4 +9,4 @@
     role: "{{ __firewall_role }}"
     steps: "{{ __firewall_steps.load }}"
   vars:
-    __firewall_ruleset: "{{ __firewall.declared }}"
+    __firewall_ruleset: "{{ __firewall_config.declared }}"

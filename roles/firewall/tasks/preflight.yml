@@ -16,12 +16,12 @@
 
 - name: Compute the firewall ruleset
   ansible.builtin.set_fact:
-    __firewall: "{{ lookup('lvs.ha_web.role', 'firewall', connection=lines[0], former=lines[1:] | join) }}"
+    __firewall_config: "{{ lookup('lvs.ha_web.role', 'firewall', connection=lines[0], former=lines[1:] | join) }}"
   vars:
     lines: "{{ __firewall_host.stdout.split('\n', 1) }}"
 
 - name: Check that the firewall rules are valid and do not lock Ansible out
   ansible.builtin.assert:
-    that: not __firewall.errors
-    fail_msg: "{{ __firewall.errors }}"
+    that: not __firewall_config.errors
+    fail_msg: "{{ __firewall_config.errors }}"
     quiet: true

@@ -28,7 +28,7 @@ __firewall_own:
   ip: "{{ __firewall_self.addresses | reject('search', ':') }}"
   ip6: "{{ __firewall_self.addresses | select('search', ':') }}"
 # preflight.yml replaces it with a fact, whose ruleset keeps the host's former ports open.
-__firewall: "{{ lookup('lvs.ha_web.role', 'firewall') }}"
-__firewall_ruleset: "{{ __firewall.ruleset }}"
+__firewall_config: "{{ lookup('lvs.ha_web.role', 'firewall') }}"
+__firewall_ruleset: "{{ __firewall_config.ruleset }}"
 # If this run has not read the host, an earlier run may have left ports open.
-__firewall_to_close: "{{ __firewall_host is undefined or __firewall.ruleset != __firewall.declared }}"
+__firewall_to_close: "{{ __firewall_host is undefined or __firewall_config.ruleset != __firewall_config.declared }}"

@@ -15,19 +15,19 @@
 
 - name: Compute the IPVS configuration
   ansible.builtin.set_fact:
-    __ipvsadm: "{{ lookup('lvs.ha_web.role', 'ipvsadm', keepalived=__ipvsadm_keepalived.stdout | default('')) }}"
+    __ipvsadm_config: "{{ lookup('lvs.ha_web.role', 'ipvsadm', keepalived=__ipvsadm_keepalived.stdout | default('')) }}"
 
 - name: Check that the static services are valid and not managed by keepalived
   ansible.builtin.assert:
-    that: not __ipvsadm.errors
-    fail_msg: "{{ __ipvsadm.errors }}"
+    that: not __ipvsadm_config.errors
+    fail_msg: "{{ __ipvsadm_config.errors }}"
     quiet: true
 
 # Those that cannot be loaded go to stderr.
 - name: List the IPVS modules that are not loaded
   ansible.builtin.shell:
     cmd: |
-      for module in {{ __ipvsadm.modules | join(' ') }}; do
+      for module in {{ __ipvsadm_config.modules | join(' ') }}; do
         test ! -d /sys/module/$module || continue
         echo $module
         ! command -v modprobe >/dev/null || modprobe --dry-run $module 2>/dev/null || echo $module >&2

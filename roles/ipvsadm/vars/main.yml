@@ -5,7 +5,7 @@ __ipvsadm_steps:
   install:
     - apt: {name: [ipvsadm, kmod, procps]}
     - copy:
-        content: "# Ansible managed\n{{ __ipvsadm.modules | join('\n') }}\n"
+        content: "# Ansible managed\n{{ __ipvsadm_config.modules | join('\n') }}\n"
         dest: /etc/modules-load.d/ha-web-ipvs.conf
     # Its stop action can clear the table and its start action fill it; each service has one owner, keepalived or this
     # role.
@@ -13,8 +13,8 @@ __ipvsadm_steps:
   boot:
     - sysctl:
         sysctl_file: /etc/sysctl.d/60-ha-web-ipvs.conf
-        values: "{{ __ipvsadm_sysctl | combine(__ipvsadm.forwarding,
-          __ipvsadm_no_redirects if __ipvsadm.ipv4_nat else {}) }}"
+        values: "{{ __ipvsadm_sysctl | combine(__ipvsadm_config.forwarding,
+          __ipvsadm_no_redirects if __ipvsadm_config.ipv4_nat else {}) }}"
     # Removing these leaves the running table, so that traffic flows until another tool takes it over.
     - copy: {content: "{{ (__ipvsadm_table.rules | default([]) + ['']) | join('\n') }}", dest: "{{ __ipvsadm_rules }}"}
       present: "{{ ipvsadm_manage | bool }}"
@@ -25,7 +25,7 @@ __ipvsadm_steps:
 __ipvsadm_role: {name: ipvsadm}
 
 # preflight.yml replaces it with a fact.
-__ipvsadm: "{{ lookup('lvs.ha_web.role', 'ipvsadm') }}"
+__ipvsadm_config: "{{ lookup('lvs.ha_web.role', 'ipvsadm') }}"
 __ipvsadm_rules: /etc/ha-web-ipvs.rules
 __ipvsadm_unit_file: /etc/systemd/system/ha-web-ipvs.service
 __ipvsadm_static_services: "{{ ipvsadm_services if ipvsadm_manage | bool else [] }}"

@@ -33,9 +33,9 @@
 - name: Mute and reload the backups
   ansible.builtin.command:
     argv: [systemd-run, --quiet, --collect, --pipe, --, /usr/bin/python3, -I, "{{ __keepalived_guard }}", begin]
-    stdin: "{{ order | to_json }}"
+    stdin: "{{ guard_order | to_json }}"
   vars:
-    order:
+    guard_order:
       host: "{{ inventory_hostname }}"
       routers: "{{ ha_web_topology.virtual_routers | rejectattr('own_hosts') }}"
       other_vips: "{{ ha_web_topology.virtual_routers | selectattr('own_hosts') | map(attribute='vips') | flatten }}"

@@ -8,7 +8,7 @@
     stdin: "{{ item.value }}"
   vars:
     salt: "{{ [__monitor_secret, item.key] | to_json | hash('sha256') }}"
-  loop: "{{ __monitor.passwords | dict2items }}"
+  loop: "{{ __monitor_config.passwords | dict2items }}"
   register: __monitor_hashed
   changed_when: false
   check_mode: false

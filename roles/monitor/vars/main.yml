@@ -9,7 +9,7 @@ __monitor_steps:
       each: ["{{ __monitor_folder }}", "{{ __monitor_logs }}"]
     - file: {path: "{{ __monitor_tls }}", state: directory, mode: "0700"}
     - copy: {content: "{item[content]}", dest: "{{ __monitor_tls }}/{item[file]}", mode: "0600"}
-      each: "{{ __monitor.tls_files }}"
+      each: "{{ __monitor_config.tls_files }}"
       secret: true
     # The names of a self-signed certificate.
     - template: {src: request.conf.j2, dest: "{{ __monitor_tls }}/request.conf"}
@@ -60,7 +60,7 @@ __monitor_steps:
       when: "{{ __monitor_page }}"
     - sysctl:
         sysctl_file: /etc/sysctl.d/60-ha-web-monitor.conf
-        values: "{{ __monitor.sysctl }}"
+        values: "{{ __monitor_config.sysctl }}"
       present: "{{ __monitor_page }}"
     - file: {path: "{{ __monitor_tls }}/{item}", mode: "0600"}
       each: [key.pem, certificate.pem]
@@ -123,9 +123,9 @@ __monitor_port: "{{ ha_web_topology.monitor.port }}"
 __monitor_address: "{{ ha_web_topology.nodes[inventory_hostname].management_address }}"
 
 # What Prometheus scrapes.
-__monitor_nodes: "{{ __monitor.service.nodes }}"
-__monitor_tiers: "{{ __monitor.service.tiers }}"
-__monitor_ports: "{{ __monitor.service.web_ports }}"
+__monitor_nodes: "{{ __monitor_config.service.nodes }}"
+__monitor_tiers: "{{ __monitor_config.service.tiers }}"
+__monitor_ports: "{{ __monitor_config.service.web_ports }}"
 
 # The secret and the first user's hash, from any host that has them; or else new ones, which differ at each use.
 __monitor_stored: "{{ __monitor_kept.results | selectattr('content', 'defined') | map(attribute='content')

@@ -14,4 +14,4 @@
 # site applies the role again after the directors have changed.
 - name: Record whether nginx's ports are in transition
   ansible.builtin.set_fact:
-    __nginx_transition_pending: "{{ __nginx.transition_pending }}"
+    __nginx_transition_pending: "{{ __nginx_config.transition_pending }}"

@@ -6,7 +6,7 @@
 
 - name: Check that nginx has a port to listen on
   ansible.builtin.assert:
-    that: ha_web_topology is not defined or __nginx.listeners | length > 0
+    that: ha_web_topology is not defined or __nginx_config.listeners | length > 0
     fail_msg: "{{ inventory_hostname }} is not a real server of any TCP service: nginx would have no port to listen on."
     quiet: true
 

@@ -13,15 +13,15 @@
 # Debian 12 has nginx 1.22, where HTTP/2 is a parameter of listen; 1.25 made it a directive.
 - name: Compute nginx's configuration
   ansible.builtin.set_fact:
-    __nginx: "{{ lookup('lvs.ha_web.role', 'nginx', apache_has_tls=__nginx_apache_tls.rc == 0,
+    __nginx_config: "{{ lookup('lvs.ha_web.role', 'nginx', apache_has_tls=__nginx_apache_tls.rc == 0,
       http2_by_listen=ansible_facts['distribution_major_version'] == '12',
       in_transition=__nginx_in_transition | default(false)) }}"
   no_log: true
 
 - name: Check nginx's sites, pools and certificates
   ansible.builtin.assert:
-    that: not __nginx.errors
-    fail_msg: "{{ __nginx.errors }}"
+    that: not __nginx_config.errors
+    fail_msg: "{{ __nginx_config.errors }}"
     quiet: true
 
 - name: Read the checksums of remote certificates
@@ -30,5 +30,5 @@
     follow: true
     checksum_algorithm: sha256
     get_mime: false
-  loop: "{{ __nginx.remote }}"
+  loop: "{{ __nginx_config.remote }}"
   register: __nginx_remote

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# prepare.yml sets __nginx. Uninstall does without it, and so needs neither certificates nor a topology.
+# prepare.yml sets __nginx_config. Uninstall does without it, and so needs neither certificates nor a topology.
 __nginx_steps:
   - apt: {name: [nginx]}
   # For configuration that other roles and users add.
@@ -11,7 +11,7 @@ __nginx_steps:
   - file: {path: /etc/nginx/tls, state: directory, mode: "0700"}
     purge: "*"
   - copy: {content: "{item[content]}", dest: "{item[path]}", mode: "0600"}
-    each: "{{ __nginx.certificates }}"
+    each: "{{ __nginx_config.certificates }}"
     secret: true
     read_by: nginx
   - template: {src: nginx.conf.j2, dest: /etc/nginx/nginx.conf, validate: "{{ __nginx_validate }}"}

@@ -11,7 +11,7 @@
 
 - name: Prepare the shared storage for sessions
   ansible.builtin.include_tasks: shared_sessions.yml
-  when: __php.store == 'shared'
+  when: __php_config.store == 'shared'
 
 - name: Configure and start PHP-FPM
   lvs.ha_web.ensure:

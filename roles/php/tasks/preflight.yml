@@ -3,7 +3,7 @@
 ---
 - name: Compute PHP's configuration
   ansible.builtin.set_fact:
-    __php: "{{ lookup('lvs.ha_web.role', 'php', version=__php_version) }}"
+    __php_config: "{{ lookup('lvs.ha_web.role', 'php', version=__php_version) }}"
   no_log: true
 
 - name: List the available PHP packages
@@ -12,7 +12,7 @@
   register: __php_available
   changed_when: false
   check_mode: false
-  when: __php.packages is not subset(packages_installed)
+  when: __php_config.packages is not subset(packages_installed)
 
 - name: Check PHP's pools, sessions and packages
   ansible.builtin.assert:
@@ -20,7 +20,7 @@
     fail_msg: "{{ __php_errors }}"
     quiet: true
   vars:
-    __php_errors: "{{ __php.errors if __php_available is skipped
+    __php_errors: "{{ __php_config.errors if __php_available is skipped
       else lookup('lvs.ha_web.role', 'php', version=__php_version, available=__php_available.stdout_lines).errors }}"
 
 - name: Check the session folders, unless already done

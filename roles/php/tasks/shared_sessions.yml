@@ -19,7 +19,7 @@
   throttle: 1
   register: __php_shared
   changed_when: __php_shared.stdout == 'created'
-  loop: "{{ __php.identities }}"
+  loop: "{{ __php_config.identities }}"
   loop_control:
     label: "{{ item.session_path }}"
   vars:

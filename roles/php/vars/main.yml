@@ -3,32 +3,32 @@
 ---
 __php_steps:
   install:
-    - apt: {name: "{{ __php.packages }}"}
+    - apt: {name: "{{ __php_config.packages }}"}
     # Existing users and groups are left as they are.
     - group: {name: "{item[group]}", gid: "{item[gid]}", force: false}
-      each: "{{ __php.identities | rejectattr('user', 'eq', __php_web_user) }}"
+      each: "{{ __php_config.identities | rejectattr('user', 'eq', __php_web_user) }}"
     - user: {name: "{item[user]}", uid: "{item[uid]}", group: "{item[group]}", force: false}
-      each: "{{ __php.identities | rejectattr('user', 'eq', __php_web_user) }}"
+      each: "{{ __php_config.identities | rejectattr('user', 'eq', __php_web_user) }}"
   run:
     # Debian gives it to www-data, who could put links in place of the pid file and the sockets that root creates.
     - copy: {content: "d /run/php 0755 root root\n", dest: "/etc/tmpfiles.d/{{ __php_service_name }}.conf"}
     - file: {path: /run/php, state: directory}
-    - file: {path: "{{ __php.pools[0].session_path | dirname }}", state: directory, mode: "0711"}
-      when: "{{ __php.store == 'files' }}"
+    - file: {path: "{{ __php_config.pools[0].session_path | dirname }}", state: directory, mode: "0711"}
+      when: "{{ __php_config.store == 'files' }}"
     - file:
         path: "{item[session_path]}"
         state: directory
         owner: "{item[user]}"
         group: "{item[group]}"
         mode: "0700"
-      each: "{{ __php.identities }}"
-      when: "{{ __php.store == 'files' }}"
+      each: "{{ __php_config.identities }}"
+      when: "{{ __php_config.store == 'files' }}"
     - template:
         src: php-fpm.conf.j2
         dest: "{{ __php_directory }}/php-fpm.conf"
         mode: "0600"
         validate: "{{ __php_daemon }} --test --fpm-config %s"
-      diff: "{{ not __php.has_secrets }}"
+      diff: "{{ not __php_config.has_secrets }}"
       read_by: "{{ __php_service_name }}"
     - template:
         src: settings.ini.j2
@@ -39,9 +39,9 @@ __php_steps:
     # It removes old sessions from shared storage.
     - template: {src: "sessions.{item}.j2", dest: "/etc/systemd/system/ha-web-php-sessions.{item}"}
       each: [timer, service]
-      present: "{{ __php.store == 'shared' }}"
+      present: "{{ __php_config.store == 'shared' }}"
     - systemd_service: {name: ha-web-php-sessions.timer, state: started, enabled: true}
-      present: "{{ __php.store == 'shared' }}"
+      present: "{{ __php_config.store == 'shared' }}"
     # A reload starts the program anew, so it also loads new extensions.
     - systemd_service: {name: "{{ __php_service_name }}", state: started, enabled: true}
       watch: "{{ __php_directory }}"
@@ -57,7 +57,7 @@ __php_reopen: /usr/lib/php/php{{ __php_version }}-fpm-reopenlogs
 __php_web_user: www-data
 
 # For the other entry points. preflight.yml replaces it with a fact, so that a run computes it once.
-__php: "{{ lookup('lvs.ha_web.role', 'php', version=__php_version) }}"
+__php_config: "{{ lookup('lvs.ha_web.role', 'php', version=__php_version) }}"
 
 # php_settings overrides these. All pools share one OPcache: with several users it must check who may read a script.
 # When a link is switched to another release, it must not serve the scripts of the old one.
@@ -72,5 +72,5 @@ __php_settings:
   opcache.max_accelerated_files: 10000
   opcache.revalidate_path: true
   realpath_cache_ttl: 2
-  opcache.validate_permission: "{{ __php.pools | map(attribute='user') | unique | length > 1 }}"
-  opcache.validate_root: "{{ __php.pools | selectattr('directives.chroot', 'defined') | length > 0 }}"
+  opcache.validate_permission: "{{ __php_config.pools | map(attribute='user') | unique | length > 1 }}"
+  opcache.validate_root: "{{ __php_config.pools | selectattr('directives.chroot', 'defined') | length > 0 }}"

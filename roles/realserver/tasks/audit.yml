@@ -11,7 +11,7 @@
         - {interfaces: "{{ interfaces }}", parameter: arp_announce, values: [2]}
         # Packets from a director have the client's address, whose route may use another interface.
         - {interfaces: "{{ interfaces }}", parameter: rp_filter, values: [0, 2], unless_default: true}
-        - {interfaces: "{{ __realserver.devices if interfaces else [] }}", parameter: rp_filter, values: [2]}
+        - {interfaces: "{{ __realserver_config.devices if interfaces else [] }}", parameter: rp_filter, values: [2]}
   register: __realserver_audit
   no_log: true
   vars:

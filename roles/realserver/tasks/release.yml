@@ -7,7 +7,7 @@
   ansible.builtin.find:
     paths: /etc/systemd/system/multi-user.target.wants
     patterns: [ha-web-vip@*.service, ha-web-nat@*.service, ha-web-tunnel@*.service]
-    excludes: "{{ ['-'] + __realserver.units }}"
+    excludes: "{{ ['-'] + __realserver_config.units }}"
     file_type: link
   register: __realserver_held
 

@@ -10,24 +10,24 @@ __realserver_steps:
   - template: {src: ha-web-vip@.service.j2, dest: /etc/systemd/system/ha-web-vip@.service}
   - file: {path: "{{ __realserver_programs }}", state: directory}
   - template: {src: nat.j2, dest: "{{ __realserver_programs }}/nat", mode: "0755", validate: sh -n %s}
-    when: "{{ 'nat' in __realserver.kinds }}"
-    restarts: "{{ __realserver.units | select('match', 'ha-web-nat@') }}"
+    when: "{{ 'nat' in __realserver_config.kinds }}"
+    restarts: "{{ __realserver_config.units | select('match', 'ha-web-nat@') }}"
   - template: {src: tunnel.j2, dest: "{{ __realserver_programs }}/tunnel", mode: "0755", validate: sh -n %s}
-    when: "{{ 'tunnel' in __realserver.kinds }}"
-    restarts: "{{ __realserver.units | select('match', 'ha-web-tunnel@') }}"
+    when: "{{ 'tunnel' in __realserver_config.kinds }}"
+    restarts: "{{ __realserver_config.units | select('match', 'ha-web-tunnel@') }}"
   - template: {src: "ha-web-{item}@.service.j2", dest: "/etc/systemd/system/ha-web-{item}@.service"}
-    each: "{{ __realserver.kinds }}"
+    each: "{{ __realserver_config.kinds }}"
   - systemd_service: {name: "ha-web-vip@{item}.service", state: started, enabled: true}
     each: "{{ __realserver_vips }}"
     status: test "$(ip -oneline address show dev lo to {item})"
   - systemd_service: {name: "{item[unit]}", state: started, enabled: true}
-    each: "{{ __realserver.instances }}"
+    each: "{{ __realserver_config.instances }}"
     status: "{{ __realserver_programs }}/{item[kind]} status {item[instance]}"
 __realserver_role: {name: realserver}
 
 __realserver_self: "{{ ha_web_topology.nodes[inventory_hostname] }}"
 __realserver_vips: "{{ __realserver_self.local_vips }}"
-__realserver: "{{ lookup('lvs.ha_web.role', 'realserver') }}"
+__realserver_config: "{{ lookup('lvs.ha_web.role', 'realserver') }}"
 __realserver_programs: /usr/local/lib/ha-web
 __realserver_arp_file: /etc/sysctl.d/60-ha-web-arp.conf
 # Answer ARP only for addresses of the interface that is asked (the VIPs are on lo), and never send a VIP as the source.
@@ -36,9 +36,9 @@ __realserver_arp: "{{ {'net.ipv4.conf.all.arp_ignore': 1, 'net.ipv4.conf.all.arp
 __realserver_conf: net.ipv4.conf.{{ realserver_interface | replace('.', '/') }}
 __realserver_left_files: "{{ __realserver_left.files | map(attribute='path') }}"
 __realserver_own_gateways: "{{ __realserver_self.nat_replies | map(attribute='gateway') | unique }}"
-__realserver_direct: "{{ __realserver.directors + realserver_direct }}"
+__realserver_direct: "{{ __realserver_config.directors + realserver_direct }}"
 # The MSS that fits into a tunnel on this network.
 __realserver_mtu: "{{ ansible_facts[realserver_interface | replace('-', '_')].mtu | int }}"
 __realserver_mss:
-  ipv4: "{{ __realserver_mtu - __realserver.headers.ipv4 }}"
-  ipv6: "{{ __realserver_mtu - __realserver.headers.ipv6 }}"
+  ipv4: "{{ __realserver_mtu - __realserver_config.headers.ipv4 }}"
+  ipv6: "{{ __realserver_mtu - __realserver_config.headers.ipv6 }}"

@@ -17,20 +17,23 @@ class CallbackModule(CallbackBase):  # type: ignore[misc]
     CALLBACK_VERSION = 2.0
     CALLBACK_TYPE = "aggregate"
     CALLBACK_NAME = "failed_task"
-    _last = ""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._last: dict[str, str] = {}
 
     def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:
         """Remember it: a block may still rescue it."""
         if not ignore_errors:
             failed = next((one for one in result.result.get("results", ()) if one.get("failed")), result.result)
             said = "\n".join(str(failed[key])[-500:] for key in ("msg", "stdout", "stderr") if failed.get(key))
-            self._last = f"FAILED task '{result.task.get_name()}' on {result.host}:\n{said}\n"
+            self._last[str(result.host)] = f"FAILED task '{result.task.get_name()}' on {result.host}:\n{said}\n"
 
     v2_runner_on_unreachable = v2_runner_on_failed
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
         """Write it down where the playbook has failed."""
-        if stats.failures or stats.dark:
+        if failed := [host for host in self._last if stats.failures.get(host) or stats.dark.get(host)]:
             BUILD.mkdir(exist_ok=True)
             with suppress(FileExistsError), FAILED.open("x", encoding="utf-8") as file:
-                file.write(self._last)
+                file.writelines(self._last.get(host, "") for host in failed)

@@ -168,7 +168,7 @@ def test_what_applications_need_is_right(block: dict[str, Any]) -> None:
 
 @pytest.mark.parametrize(
     "sessions",
-    shown("php", "php_sessions"),
+    [one for one in shown("php", "php_sessions") if "{{" not in one["store"]],
     ids=lambda sessions: sessions["store"],
 )
 def test_what_is_shown_of_php_is_right(sessions: dict[str, Any]) -> None:

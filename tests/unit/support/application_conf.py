@@ -41,7 +41,7 @@ def apache(**values: Any) -> str:
     return _render(
         "apache",
         "apache2.conf.j2",
-        __apache=apache_configuration(wishes),
+        __apache_config=apache_configuration(wishes),
         __apache_modules=_yaml("apache", "vars/main.yml")["__apache_modules"],
         __apache_access_directives=_yaml("apache", "vars/main.yml")["__apache_access_directives"],
         __apache_health_path="/health",
@@ -60,7 +60,7 @@ def php_fpm(**values: Any) -> str:
         "php-fpm.conf.j2",
         __php_service_name="php-fpm",
         __php_web_user="www-data",
-        __php={"pools": php_pools(wishes)},
+        __php_config={"pools": php_pools(wishes)},
     )
 
 
@@ -69,4 +69,4 @@ def php_settings(settings: dict[str, Any]) -> str:
     assert not php_errors({"pools": [{"name": "www"}], "sessions": {}, "extensions": [], "settings": settings})
     own = _yaml("php", "vars/main.yml")["__php_settings"]
     own = {name: value for name, value in own.items() if "{{" not in str(value)}
-    return _render("php", "settings.ini.j2", __php_settings=own, __php={"settings": settings})
+    return _render("php", "settings.ini.j2", __php_settings=own, __php_config={"settings": settings})

@@ -47,7 +47,7 @@ def front(node: str = "lvs1", pam_service: str = "", **values: Any) -> str:
         inventory_hostname=node,
         ha_web_topology=known,
         monitor_pam_service=pam_service,
-        __monitor=monitor_configuration(known, GROUPS, node, {**VALUES, **values}),
+        __monitor_config=monitor_configuration(known, GROUPS, node, {**VALUES, **values}),
         __monitor_port=known["monitor"]["port"],
         __monitor_http2_by_listen=True,
         __monitor_web_user="www-data",

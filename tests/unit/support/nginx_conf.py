@@ -21,7 +21,7 @@ def render(http2_by_listen: bool = True, remote: dict[str, str] | None = None, *
     """Return the file of web1; ``values`` are the role's variables without their prefix."""
     return _TEMPLATE.render(
         ansible_managed="Ansible managed",
-        __nginx=nginx_configuration(values, HOSTS, "web1", http2_by_listen),
+        __nginx_config=nginx_configuration(values, HOSTS, "web1", http2_by_listen),
         __nginx_remote={
             "results": [
                 {"item": file, "stat": {"exists": True, "checksum": checksum}}

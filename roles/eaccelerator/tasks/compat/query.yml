@@ -4,8 +4,8 @@
 # The caller handles a missing or wrong answer.
 - name: Query the opcode cache's status
   lvs.ha_web.opcache_info:
-    socket: "{{ __eaccelerator.socket }}"
-    script: "{{ __eaccelerator.admin_path }}/opcache.php"
+    socket: "{{ __eaccelerator_config.socket }}"
+    script: "{{ __eaccelerator_config.admin_path }}/opcache.php"
   register: __eaccelerator_proof
   failed_when: false
   # After a reload, an old worker may still answer.

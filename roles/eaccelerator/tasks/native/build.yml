@@ -9,7 +9,7 @@
     ini: "{{ eaccelerator_native.ini }}"
     flags: "{{ eaccelerator_native.flags | default([], true) }}"
     autoconf: "{{ __eaccelerator_autoconf }}"
-    settings: "{{ __eaccelerator.ini }}"
+    settings: "{{ __eaccelerator_config.ini }}"
     any_version: "{{ eaccelerator_provider == 'native' }}"
     dest: "{{ __eaccelerator_builds }}"
   register: __eaccelerator_build
