@@ -21,7 +21,7 @@
   ansible.builtin.include_tasks: restart.yml
   when: __keepalived_wants_restart and not __keepalived_vrrp_changed
 
-- name: Start and enable keepalived
+- name: Run keepalived, now and at every boot
   lvs.ha_web.ensure:
     role: "{{ __keepalived_role }}"
     steps: "{{ __keepalived_steps.run }}"
