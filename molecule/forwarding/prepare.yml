@@ -57,7 +57,8 @@
       ansible.builtin.copy:
         content: |
           [Service]
-          ExecStart=/usr/sbin/keepalived --dont-fork --log-console --use-file=/etc/bfd-peer.conf
+          ExecStart=/usr/sbin/keepalived --dont-fork --log-console --use-file=/etc/bfd-peer.conf \
+            --pid=/run/bfd-peer.pid --bfd_pid=/run/bfd-peer-child.pid
           [Install]
           WantedBy=multi-user.target
         dest: /etc/systemd/system/bfd-peer.service

@@ -17,13 +17,13 @@ from ..plugin_utils._adopt.inventory import adopted
 from ..plugin_utils._audit.filters import audit_findings, audit_questions, audit_report
 from ..plugin_utils._interfaces import interface_with
 from ..plugin_utils._inventory import plain, topologies
+from ..plugin_utils._inventory_errors import topology, topology_errors
 from ..plugin_utils._inventory_sources import all_hosts
 from ..plugin_utils._keepalived.pool import changes
 from ..plugin_utils._monitor import monitor_peer_secret, monitor_urls
 from ..plugin_utils._php.role import php_settings
 from ..plugin_utils._steps.footprint import of_role as footprint
 from ..plugin_utils._topology.tiers import TIERS
-from ..plugin_utils._validate import topology, topology_errors
 
 
 def cluster_groups(groups: Container[str], retired: bool = False) -> list[str]:

@@ -140,7 +140,7 @@ def test_server_without_which_the_quorum_is_lost(module: Module, saved: Saved, s
     [
         ({"name": "web9"}, "web9 is no real server of any virtual service. Real servers are: web1, web2."),
         ({"name": "web1", "weight": 3}, "weight must be 0 to 65535, and needs an enabled server"),
-        ({"name": "web1", "state": "enabled", "weight": -1}, "from 0 to 65535"),
+        ({"name": "web1", "state": "enabled", "weight": -1}, "must be 0 to 65535"),
         ({"name": "web1", "services": ["shop"]}, "shop is no virtual service. Services are: web."),
         ({"name": "web1", "state": "enabled", "healthy": 20}, "timeout must be longer than healthy, 20 s."),
         ({"name": "web1", "timeout": 0.5}, "keepalived has not applied its track files"),
