@@ -44,11 +44,14 @@ def pack(application: Application, into: Path) -> Packed:
         with TemporaryDirectory(dir=into) as work:
             return _pack(application, _folder(application, Path(work)).resolve(), into)
     except ReleaseError as error:
-        words = str(error)
+        raise _source_error(application, str(error)) from None
     except (*archives.DAMAGED, OSError) as error:
         remedy = "Correct that." if getattr(error, "errno", None) else "Fetch or pack it again."
-        words = f"cannot be read: {str(error)[:500].rstrip('.')}. {remedy}"
-    raise ReleaseError(f"source {masked(application.source)} {masked(words)}")
+        raise _source_error(application, f"cannot be read: {str(error)[:500].rstrip('.')}. {remedy}") from None
+
+
+def _source_error(application: Application, words: str) -> ReleaseError:
+    return ReleaseError(f"source {masked(application.source)} {masked(words)}")
 
 
 def _folder(application: Application, work: Path) -> Path:
