@@ -11,7 +11,7 @@ testinfra_hosts = ["ansible://web"]
 
 CLIENT, CLIENT6 = "10.91.16.50", "fd00:91:16::50"
 # The server's own addresses, as it knows them.
-OWN = 'own=$(ip -4 -o address show dev eth0 | awk \'{ sub("/.*", "", $4); print $4 }\')'
+OWN = 'own=$(ip -4 -o address show dev eth0 | awk \'{ sub("/.*", "", $4); print $4; exit }\')'
 OWN6 = 'own=$(ip -6 -o address show dev eth0 scope global | awk \'{ sub("/.*", "", $4); print $4 }\')'
 COMMANDS = {
     "failed": "systemctl list-units --failed --plain --no-legend",
