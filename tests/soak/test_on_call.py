@@ -4,7 +4,9 @@
 
 from __future__ import annotations
 
+import os
 import re
+import signal
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -80,12 +82,15 @@ def test_two_deploy_at_once(desk: Desk, tmp_path: Path) -> None:
     cluster, size = desk.cluster, desk.change()
     other = desk.copy(tmp_path)
     other.change()
-    with desk.visitors(), ThreadPoolExecutor() as pool:
-        first = pool.submit(desk.run, "site", "--tags=nginx")
-        wait_for("the claim", lambda: cluster.run("lvs1", "cat /run/ha-web-claim"), 300, every=0.2)
-        said = other.refused("site", "--tags=nginx")
+    with desk.visitors():
+        with playbook.under_way(cluster.engine, desk.inventory, "lvs.ha_web.site", "--tags=nginx") as first:
+            wait_for("the claim", lambda: cluster.run("lvs1", "cat /run/ha-web-claim"), 300, every=0.2)
+            # Or it might end before the second has come to its claim.
+            os.killpg(first.pid, signal.SIGSTOP)
+            said = other.refused("site", "--tags=nginx")
+            os.killpg(first.pid, signal.SIGCONT)
+            assert first.wait(600) == 0
         assert "is changing this cluster" in said and not re.search("changed=[1-9]", said)
-        first.result()
         assert desk.changed(size) == cluster.web
         with playbook.under_way(cluster.engine, desk.inventory, "lvs.ha_web.site"):
             wait_for("the claim", lambda: cluster.run("lvs1", "cat /run/ha-web-claim"), 300, every=0.2)
