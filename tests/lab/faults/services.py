@@ -23,9 +23,9 @@ _KEEPALIVED = ("--tags=keepalived", "--limit=directors", "--forks=1")
 _CONF = "/etc/keepalived/keepalived.conf"
 _BAD_LINE = "no_such_keyword"
 
-# A download of half a minute: longer than a director takes to boot and to preempt.
+# A download of over a minute: longer than a director of a busy lab takes to boot and to preempt.
 _NUMBERS = 1_000_000
-_BYTES_PER_S = 200_000
+_BYTES_PER_S = 100_000
 _PAUSE_S = 10
 # The old holder gives the VIP up when it hears the new one.
 _MOVES_S = 0.1
