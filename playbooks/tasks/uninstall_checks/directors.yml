@@ -9,6 +9,7 @@
   loop: "{{ ha_web_topology.groups.directors | difference(ansible_play_hosts_all) }}"
   register: uninstall_tables
   run_once: true
+  # The next task refuses where a director is unreachable. One without IPVS sends nothing.
   failed_when: false
   ignore_unreachable: true
   # Otherwise one unreachable host ends the play for all.

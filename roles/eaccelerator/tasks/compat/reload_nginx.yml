@@ -11,6 +11,7 @@
     url: http://127.0.0.1:{{ __eaccelerator_port }}/
     status_code: [401]
   register: __eaccelerator_again
+  # The next task reports the failure, with its remedy.
   failed_when: false
   until: __eaccelerator_again.status | default(0) == 401
   retries: 5

@@ -6,6 +6,7 @@
     url: http://127.0.0.1:{{ __eaccelerator_port }}/
     status_code: [401]
   register: __eaccelerator_page
+  # A missing page is the reason for the reload below.
   failed_when: false
   check_mode: false
 
