@@ -4,13 +4,16 @@
 
 from __future__ import annotations
 
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from lab import playbook
 from lab.cluster import Cluster
 from lab.measure.clients import DOWNLOAD_NUMBERS, NEW, Clients, Mix, Seen
+from lab.measure.download import download
 from lab.measure.load import Load
 from lab.pool import Pool
+from lab.report import wait_for
 from lab.settings import BUILD, REPO, SOAK
 
 SITE = REPO / "playbooks/site.yml"
@@ -19,7 +22,7 @@ NEWCOMER = "web4"
 BLOG = "blog.example.test"
 RELEASE = "readlink /srv/applications/blog/current"
 # Files at a lower rate, for pages with a session leave little of the engine's one processor, which also runs the
-# playbook, in eight nodes at once. Enough downloads that each server has one at any moment.
+# playbook, in eight nodes at once.
 MIX = Mix(rate=30, kept=3, kept_path="/", interval=1, downloads=12)
 LEFT = (
     "ls -d /etc/systemd/system/ha-web-* /etc/systemd/system/*/ha-web-* /etc/sysctl.d/*ha-web* /usr/local/lib/ha-web"
@@ -30,14 +33,25 @@ LEFT = (
 )
 
 
-def converge(cluster: Cluster, inventory: Path) -> Seen:
-    """Run the playbook once under load, until both directors have the same table."""
+def is_drained(cluster: Cluster, node: str) -> bool:
+    servers = cluster.director(cluster.preferred_master).table[cluster.endpoint]["servers"]
+    return servers[f"{cluster.address(node)}:80"]["weight"] == 0
+
+
+def converge(cluster: Cluster, inventory: Path, leaver: str) -> Seen:
+    """Run the playbook once under load, until both directors have the same table.
+
+    A download from the leaver lasts until it is drained. The scheduler alone may give it none at that moment.
+    """
     # Tests before have emptied the opcode caches. On the one processor of all nodes, WordPress cannot be compiled in
     # time while Python starts on seven of them at once.
     for node in cluster.web:
         cluster.run(node, f"curl --silent --fail --max-time 60 --header 'Host: {BLOG}' http://127.0.0.1/")
     with Clients(cluster, MIX) as clients, Load(cluster, "/", 0.3, 15, host=BLOG, longest=MIX.longest) as readers:
-        playbook.changes(cluster.engine, inventory, SITE, "--forks=2")
+        with ThreadPoolExecutor(1) as background, download(cluster, leaver):
+            run = background.submit(playbook.changes, cluster.engine, inventory, SITE, "--forks=2")
+            wait_for(f"the drain of {leaver}", lambda: run.done() or is_drained(cluster, leaver), 600, 1)
+        run.result()
         Cluster(inventory).wait_until_healthy()
         clients.keep_on_for(3)
         assert not [one for one in readers.samples() if one.failed]
@@ -59,15 +73,13 @@ def test_one_enters_as_another_leaves(cluster: Cluster) -> None:
     pool = Pool(cluster.inventory, BUILD / "web/pool")
     pool.with_host(leaver, "retired")
     inventory = pool.with_host(NEWCOMER, "web")
-    seen = converge(cluster, inventory)
+    seen = converge(cluster, inventory, leaver)
     print(seen.words(f"{NEWCOMER} enters, {leaver} leaves"))
     assert not seen.failed()
     assert seen.last_of(NEWCOMER)
     assert held_by(cluster, NEWCOMER)
     assert cluster.run(NEWCOMER, RELEASE) == cluster.run(cluster.web[0], RELEASE)
-    last = seen.last_of(leaver)
-    assert seen.of(NEW)[-1].at > last + 1
-    assert seen.under_way(leaver, last), "no download was under way when it left: nothing is proved"
+    assert seen.of(NEW)[-1].at > seen.last_of(leaver) + 1
     assert not held_by(cluster, leaver)
     if SOAK:
         changes = playbook.changes(cluster.engine, inventory, SITE)

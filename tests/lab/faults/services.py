@@ -4,29 +4,23 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 from collections.abc import Callable, Iterator
-from concurrent.futures import ThreadPoolExecutor
 
 from .. import playbook
 from ..cluster import Cluster
-from ..report import LabError, wait_for
-from ..settings import IN_NODES, REPO
+from ..measure.download import download
+from ..report import wait_for
+from ..settings import REPO
 from . import masters
 from .scene import DEADLINE_S, SETTLE_S, Outcome, Tell, scene
 
-_PROGRAM = IN_NODES / "download.py"
 _SITE = REPO / "playbooks/site.yml"
 # One node at a time: all of the lab's nodes share one core with the load.
 _KEEPALIVED = ("--tags=keepalived", "--limit=directors", "--forks=1")
 _CONF = "/etc/keepalived/keepalived.conf"
 _BAD_LINE = "no_such_keyword"
 
-# A download of over a minute: longer than a director of a busy lab takes to boot and to preempt.
-_NUMBERS = 1_000_000
-_BYTES_PER_S = 100_000
-_PAUSE_S = 10
 # The old holder gives the VIP up when it hears the new one.
 _MOVES_S = 0.1
 
@@ -36,30 +30,16 @@ def download_survives(cluster: Cluster, tell: Tell) -> Iterator[Outcome]:
 
     Claims: each download ends whole, on the connection it began on.
     """
-    for node in cluster.real_servers:
-        cluster.run(node, f"seq {_NUMBERS} > /var/www/html/download.txt")
-    whole = hashlib.sha256("".join(f"{number}\n" for number in range(1, _NUMBERS + 1)).encode()).hexdigest()
     node = cluster.preferred_master
     faults: list[Callable[[], Outcome]] = [
         lambda: masters.power_loss(cluster, tell),
         lambda: masters.returns(cluster, node, tell),
     ]
     for fault in faults:
-        with ThreadPoolExecutor(1) as pool:
-            download = pool.submit(_download, cluster)
+        with download(cluster):
             wait_for("the download on the other directors", lambda: _known_everywhere(cluster), DEADLINE_S)
             outcome = fault()
-            if download.done():
-                raise LabError(f"the download ended before {outcome.fault} was over, and proves nothing")
-            got = download.result()
-        if got != whole:
-            raise LabError(f"a download across {outcome.fault} came with SHA-256 {got}, not {whole}")
         yield outcome
-
-
-def _download(cluster: Cluster) -> str:
-    arguments = (cluster.vip, 80, "/download.txt", _BYTES_PER_S, _PAUSE_S)
-    return cluster.python(cluster.client, _PROGRAM, *arguments).strip()
 
 
 def _known_everywhere(cluster: Cluster) -> bool:

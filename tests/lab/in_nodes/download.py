@@ -1,46 +1,67 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Runs in the client node: download slowly, on one connection, and say what came.
+"""Runs in the client node: download on one connection, slowly until SIGTERM, and then to the end.
 
-    python3 download.py ADDRESS PORT PATH BYTES_PER_SECOND TIMEOUT
+    python3 download.py ADDRESS PORT PATH [SERVER]
 
-Prints the body's SHA-256. The receive buffer is small, so that the server has to send until the
-end. A pause of TIMEOUT seconds without a byte is a failure, with exit code 1.
+Prints two JSON objects: ``{"pid"}`` once the answer has begun, and at its end ``{"sha256", "outlasted"}``, which tells
+whether it was still under way at the signal. The receive buffer is small, so that the server has to send until the end.
 """
 
 from __future__ import annotations
 
 import hashlib
+import http.client
+import json
+import os
+import signal
 import socket
 import sys
+import threading
 import time
-from io import BufferedReader
+from contextlib import ExitStack, closing
 
 _PIECE = 16384  # bytes
+_SLOW_S, _FAST_S = 0.5, 0.01  # between two pieces
+_TIMEOUT_S = 10  # without a byte
+_MOST_CONNECTIONS = 100
 
 
-def main() -> int:
+def request(address: str, port: int, path: str, server: str) -> http.client.HTTPResponse:
+    """Return the answer of the server, or of any where none is named.
+
+    Connections to other servers stay open until then: a scheduler that counts them comes to each server in the end.
+    """
+    with ExitStack() as others:
+        for _number in range(_MOST_CONNECTIONS):
+            connection = http.client.HTTPConnection(address, port, timeout=_TIMEOUT_S)
+            connection.connect()
+            connection.sock.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, _PIECE)
+            connection.request("HEAD", path)
+            with connection.getresponse() as head:
+                if server in ("", head.headers["X-Served-By"]):
+                    break
+            others.enter_context(closing(connection))
+        else:
+            sys.exit(f"none of {_MOST_CONNECTIONS} connections went to {server}")
+    connection.auto_open = 0
+    connection.request("GET", path)
+    return connection.getresponse()
+
+
+def main() -> None:
     """Run with the command line's arguments."""
-    address, port, path, rate, timeout = sys.argv[1:]
-    connection = socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET)
-    connection.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, _PIECE)
-    connection.settimeout(float(timeout))
-    connection.connect((address, int(port)))
-    connection.sendall(f"GET {path} HTTP/1.1\r\nHost: {address}\r\nConnection: close\r\n\r\n".encode())
-    stream = BufferedReader(socket.SocketIO(connection, "r"), _PIECE)
-    if b" 200 " not in stream.readline():
-        return 1
-    while stream.readline().strip():
-        pass
+    address, port, path, *server = sys.argv[1:]
+    hurry = threading.Event()
+    signal.signal(signal.SIGTERM, lambda *_: hurry.set())
+    answer = request(address, int(port), path, "".join(server))
+    print(json.dumps({"pid": os.getpid()}), flush=True)
     digest = hashlib.sha256()
-    begun, received = time.monotonic(), 0
-    while piece := stream.read1(_PIECE):
+    while piece := answer.read(_PIECE):
         digest.update(piece)
-        received += len(piece)
-        time.sleep(max(0.0, begun + received / float(rate) - time.monotonic()))
-    print(digest.hexdigest())
-    return 0
+        time.sleep(_FAST_S if hurry.is_set() else _SLOW_S)
+    print(json.dumps({"sha256": digest.hexdigest(), "outlasted": hurry.is_set()}))
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()
