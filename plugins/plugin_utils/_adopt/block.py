@@ -7,16 +7,19 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
-from .._keepalived.parser import Statement, statements
-
-_FALSE = ("off", "false", "no")
+from .._keepalived.parser import Statement, parse, switched_on
 
 
 def top_level(name: str, text: str) -> list[Statement]:
     """Return the blocks and statements of a file that stand in no other."""
-    found = list(statements(f"{name}:{number}:{line}" for number, line in enumerate(text.splitlines(), 1)))
+    found = parse(text, name)
     inside = {id(child) for one in found for child in one.children}
     return [one for one in found if id(one) not in inside]
+
+
+def within(blocks: Sequence[Statement], keyword: str) -> list[Statement]:
+    """Return what stands in the blocks of this keyword."""
+    return [child for one in blocks if one.keyword == keyword for child in one.children]
 
 
 def lines(one: Statement, depth: int = 0) -> Iterator[str]:
@@ -37,9 +40,13 @@ class Block:
 
     def take(self, *keywords: str) -> list[Statement]:
         """Take all statements of these keywords."""
-        taken = [one for one in self._left if one.words[0] in keywords]
-        self._left = [one for one in self._left if one.words[0] not in keywords]
+        taken = [one for one in self._left if one.keyword in keywords]
+        self._left = [one for one in self._left if one.keyword not in keywords]
         return taken
+
+    def inside(self, keyword: str) -> list[Statement]:
+        """Take the blocks of this keyword and return what stands in them."""
+        return within(self.take(keyword), keyword)
 
     def put_back(self, statements: Sequence[Statement]) -> None:
         """Leave after all what has been taken."""
@@ -52,8 +59,16 @@ class Block:
 
     def says(self, keyword: str) -> bool:
         """Take a switch and return whether it is on."""
-        found = self.words(keyword)
-        return found is not None and found[:1] not in ([word] for word in _FALSE)
+        return switched_on(self.words(keyword))
+
+    def switches(self, **wanted: str) -> dict[str, bool]:
+        """Take switches; return by key those that are on."""
+        return {key: True for key, keyword in wanted.items() if self.says(keyword)}
+
+    def user(self) -> dict[str, str]:
+        """Take who runs a script, with the group, and return it as the key ``user``; empty where nobody is named."""
+        words = self.words("user")
+        return {"user": " ".join(words)} if words else {}
 
     def values(self, **wanted: tuple[str, Callable[[str], Any]]) -> dict[str, Any]:
         """Take statements of one word each; return by key those that are there: ``key=(keyword, type)``."""

@@ -17,7 +17,7 @@ from .._topology.build import build
 from .._topology.declared.inventory import Inventory
 from .._topology.model import TopologyError
 from . import ldirectord
-from .block import Block, lines, top_level
+from .block import Block, lines, top_level, within
 from .routers import routers, scripts, sync_groups
 from .services import services
 
@@ -59,7 +59,7 @@ def adopt(configurations: Mapping[str, str], addresses: Mapping[str, Sequence[st
             "ha_web_virtual_services": list(services(files[first], left)),
             **_globals(files[first]),
             "ha_web_keepalived_blocks": [
-                line for one in files[first] if one.words[0] not in _READ for line in lines(one)
+                line for one in files[first] if one.keyword not in _READ for line in lines(one)
             ],
         }
     six = any(":" in str(one.get("address") or one.get("endpoints")) for one in variables["ha_web_virtual_services"])
@@ -93,7 +93,7 @@ def _host(addresses: Sequence[str], six: bool) -> dict[str, str]:
 def _readable(name: str, text: str, left: list[str]) -> list[Statement]:
     """Return a file's blocks, without those that another file or a parameter tells."""
     blocks = top_level(name, text)
-    elsewhere = [one for one in blocks if one.words[0].startswith("include") or "$" in "".join(lines(one))]
+    elsewhere = [one for one in blocks if one.keyword.startswith("include") or "$" in "".join(lines(one))]
     left += [
         f"{name}, line {one.where.rpartition(':')[2]}: {one.text} depends on an include or a parameter"
         for one in elsewhere
@@ -102,13 +102,12 @@ def _readable(name: str, text: str, left: list[str]) -> list[Statement]:
 
 
 def _globals(blocks: Sequence[Statement]) -> dict[str, Any]:
-    block = Block([child for one in blocks if one.words[0] == "global_defs" for child in one.children])
+    block = Block(within(blocks, "global_defs"))
     block.take(*_OWN_GLOBALS)
     variables: dict[str, Any] = {}
-    receivers = [child.words[0] for one in block.take("notification_email") for child in one.children]
+    receivers = [one.keyword for one in block.inside("notification_email")]
     relay = block.words("smtp_server")
-    alerts = any(child.words[0] == "smtp_alert" for one in blocks for child in one.children)
-    if receivers and alerts:
+    if receivers and any(one.named("smtp_alert") for one in blocks):
         server = {"relay": relay[0], **({"port": int(relay[1])} if relay[1:] else {})} if relay else {}
         variables["ha_web_failover_mail"] = {"to": receivers, **server}
     timeouts = block.words("lvs_timeouts")

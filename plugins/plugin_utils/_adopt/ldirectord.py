@@ -9,7 +9,6 @@ from collections.abc import Iterator
 from typing import Any
 
 _WAYS = {"gate": "dr", "masq": "nat", "ipip": "tun"}
-_CHECKS = {"http": "http", "https": "https", "smtp": "smtp", "dns": "dns"}
 _REAL = re.compile(
     r"(?P<first>[^\s>]+)(?:->(?P<last>\S+))?(?:\s+(?P<way>gate|masq|ipip))?(?:\s+(?P<weight>\d+))?(?P<rest>.*)"
 )
@@ -28,6 +27,7 @@ _READ = (
     "request",
     "receive",
     "virtualhost",
+    "fallback",
 )
 
 
@@ -61,14 +61,12 @@ def services(name: str, text: str, left: list[str]) -> Iterator[dict[str, Any]]:
             service["persistence_timeout"] = int(last["persistent"])
         if "netmask" in last:
             service["persistence_netmask"] = last["netmask"]
-        if "fallback" in last:
-            found = _REAL.match(last["fallback"])
-            if found is not None:
-                address, port = _end(found["first"])
-                way = {"forwarding": _WAYS[found["way"]]} if found["way"] else {}
-                service["sorry_server"] = {"address": address, **({"port": port} if port else {}), **way}
+        if found := _REAL.match(last.get("fallback", "")):
+            address, port = _end(found["first"])
+            way = {"forwarding": _WAYS[found["way"]]} if found["way"] else {}
+            service["sorry_server"] = {"address": address, **({"port": port} if port else {}), **way}
         service["check"] = _check(last)
-        left += [f"{where}: {_shown(key, value)}" for key, value in last.items() if key not in (*_READ, "fallback")]
+        left += [f"{where}: {_shown(key, value)}" for key, value in last.items() if key not in _READ]
         yield {**service, "real_servers": servers}
 
 
@@ -107,7 +105,7 @@ def _place(text: str) -> dict[str, Any]:
 def _check(last: dict[str, str]) -> dict[str, Any]:
     """ldirectord negotiates by default; where it asks for a page, so does keepalived."""
     port = {"port": int(last["checkport"])} if "checkport" in last else {}
-    kind = _CHECKS.get(last.get("service", ""))
+    kind = last.get("service")
     how = last.get("checktype", "negotiate")
     if how == "ping":
         return {"type": "ping"}

@@ -8,11 +8,12 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from .._keepalived.parser import Statement
-from .block import Block, command, number
+from .block import Block, command, number, within
 
 _GARP = ("master_delay", "master_repeat", "master_refresh", "master_refresh_repeat", "lower_prio_delay")
 _NOTIFY = {"master": "notify_master", "backup": "notify_backup", "fault": "notify_fault", "stop": "notify_stop"}
-_TRACKED = ("interface", "script", "process", "file", "bfd")
+_TRACKED = {"interface": "interfaces", "script": "scripts", "process": "processes", "file": "files", "bfd": "bfd"}
+_VIP_WORDS = {"dev": "interface", "label": "label", "scope": "scope"}
 _ROUTE_WORDS = {
     "to": "to",
     "via": "via",
@@ -61,19 +62,15 @@ _OF_EACH = ("priorities", "interface", "addresses")
 
 def _instances(blocks: Sequence[Statement]) -> dict[str, dict[str, Any]]:
     """Each with what is a director's own among the rest."""
-    version = next((one.words[1] for one in _within(blocks, "global_defs") if one.words[0] == "vrrp_version"), "2")
-    return {one.words[1]: _instance(one, int(version)) for one in blocks if one.words[0] == "vrrp_instance"}
-
-
-def _within(blocks: Sequence[Statement], keyword: str) -> list[Statement]:
-    return [child for one in blocks if one.words[0] == keyword for child in one.children]
+    version = next((one.words[1] for one in within(blocks, "global_defs") if one.keyword == "vrrp_version"), "2")
+    return {one.words[1]: _instance(one, int(version)) for one in blocks if one.keyword == "vrrp_instance"}
 
 
 def _instance(one: Statement, version: int) -> dict[str, Any]:
     block = Block(one.children)
     # Mail is a matter of all routers: ha_web_failover_mail.
     block.take("state", "check_unicast_src", "smtp_alert")
-    peers = [child.words[0] for peer in block.take("unicast_peer") for child in peer.children]
+    peers = [peer.keyword for peer in block.inside("unicast_peer")]
     sender = block.words("unicast_src_ip", "mcast_src_ip")
     entry: dict[str, Any] = {
         "priorities": 100,
@@ -102,23 +99,20 @@ def _instance(one: Statement, version: int) -> dict[str, Any]:
     garp = block.values(**{key: (f"garp_{key}", int) for key in _GARP})
     if garp:
         entry["garp"] = garp
-    vips = block.take("virtual_ipaddress") + block.take("virtual_ipaddress_excluded")
-    entry["vips"] = [_vip(child.words) for one in vips for child in one.children]
-    routes = block.take("virtual_routes")
-    if all(_route(child.words) for one in routes for child in one.children):
-        entry |= {"routes": [_route(child.words) for one in routes for child in one.children]} if routes else {}
-    else:
-        block.put_back(routes)
+    vips = block.inside("virtual_ipaddress") + block.inside("virtual_ipaddress_excluded")
+    entry["vips"] = [_vip(vip.words) for vip in vips]
+    taken = block.take("virtual_routes")
+    routes = [_route(route.words) for route in within(taken, "virtual_routes")]
+    if not all(routes):
+        block.put_back(taken)
+    elif taken:
+        entry["routes"] = routes
     return {**entry, **watched(block), **block.raw()}
 
 
 def _vip(words: Sequence[str]) -> str | dict[str, str]:
     options = dict(zip(words[1::2], words[2::2]))
-    more = {
-        key: options[word]
-        for word, key in (("dev", "interface"), ("label", "label"), ("scope", "scope"))
-        if word in options
-    }
+    more = {key: options[word] for word, key in _VIP_WORDS.items() if word in options}
     return {"address": words[0], **more} if more else words[0]
 
 
@@ -143,13 +137,10 @@ def _route(words: Sequence[str]) -> dict[str, Any] | None:
 def watched(block: Block) -> dict[str, Any]:
     """Take what a router or a sync group watches, and the commands it runs."""
     found: dict[str, Any] = {}
-    for what in _TRACKED:
-        tracked = [child.words for one in block.take(f"track_{what}") for child in one.children]
+    for what, plural in _TRACKED.items():
+        tracked = [one.words for one in block.inside(f"track_{what}")]
         if tracked:
-            key = {"interface": "track_interfaces", "process": "track_processes", "bfd": "track_bfd"}.get(
-                what, f"track_{what}s"
-            )
-            found[key] = [
+            found[f"track_{plural}"] = [
                 {"name": one[0], "weight": int(one[2])} if "weight" in one[1:2] else one[0] for one in tracked
             ]
     notify = block.hooks(**_NOTIFY, any="notify")
@@ -160,9 +151,9 @@ def sync_groups(blocks: Sequence[Statement], left: list[str]) -> list[dict[str, 
     """Return the groups whose routers stay together; keepalived ignores one that names none."""
     found = []
     for one in blocks:
-        if one.words[0] == "vrrp_sync_group":
+        if one.keyword == "vrrp_sync_group":
             block = Block(one.children)
-            members = [word for group in block.take("group") for child in group.children for word in child.words]
+            members = [word for child in block.inside("group") for word in child.words]
             if members:
                 found.append({"name": one.words[1], "routers": members, **watched(block), **block.raw()})
             else:
@@ -174,16 +165,9 @@ def scripts(blocks: Sequence[Statement]) -> list[dict[str, Any]]:
     """Return the scripts that routers watch."""
     found = []
     for one in blocks:
-        if one.words[0] == "vrrp_script":
+        if one.keyword == "vrrp_script":
             block = Block(one.children)
             numbers = block.values(**{key: (key, int) for key in ("interval", "timeout", "weight", "rise", "fall")})
             entry = {"name": one.words[1], **block.values(script=("script", command)), **numbers}
-            user = block.words("user")
-            found.append(
-                {
-                    **entry,
-                    **({"user": " ".join(user)} if user else {}),
-                    **({"init_fail": True} if block.says("init_fail") else {}),
-                }
-            )
+            found.append({**entry, **block.user(), **block.switches(init_fail="init_fail")})
     return found

@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import Any
 
 from ...module_utils._ipvs.model import FLAGS
-from .._keepalived.parser import Statement
+from .._keepalived.parser import DEFAULT_PERSISTENCE, DEFAULT_SCHEDULER, Statement, way
 from .block import Block, command, number
 
 _CHECKS = {
@@ -30,14 +30,13 @@ _TIMES = {
     "retry_delay": ("delay_before_retry", number),
 }
 _WITHOUT_PORT = ("ping", "misc", "file", "bfd")
-_TUNNEL = {"type": "tunnel_type", "port": "tunnel_port"}
 
 
 def services(blocks: Sequence[Statement], left: list[str]) -> Iterator[dict[str, Any]]:
     """Yield the virtual services; of a group, one for each port and one for all marks."""
-    groups = {one.words[1]: one.children for one in blocks if one.words[0] == "virtual_server_group"}
+    groups = {one.words[1]: one.children for one in blocks if one.keyword == "virtual_server_group"}
     for one in blocks:
-        if one.words[0] != "virtual_server":
+        if one.keyword != "virtual_server":
             continue
         places = [child.words for child in groups.get(one.words[2], [])] if one.words[1] == "group" else [one.words[1:]]
         for place in _places(one.words, places):
@@ -95,19 +94,19 @@ def _service(one: Statement, left: list[str]) -> dict[str, Any]:
     protocol = block.words("protocol")
     if not protocol and one.words[1] != "fwmark":
         left.append(f"{one.text} names no protocol, so keepalived assumes UDP: add protocol TCP if that is wrong")
-    scheduler = block.words("lvs_sched", "lb_algo") or ["wlc"]
-    entry: dict[str, Any] = {"scheduler": scheduler[0], **_way(block.words("lvs_method", "lb_kind") or ["NAT"])}
+    scheduler = block.words("lvs_sched", "lb_algo") or [DEFAULT_SCHEDULER]
+    entry: dict[str, Any] = {"scheduler": scheduler[0], **way(block.words("lvs_method", "lb_kind") or ["NAT"])}
     spoken = (protocol or ["udp"])[0].lower()
     if spoken != "tcp" and one.words[1] != "fwmark":
         entry["protocol"] = spoken
     if (block.words("ip_family") or [""])[0] == "inet6":
         entry["family"] = "ipv6"
-    flags = [flag.words[0] for flag in block.take(*FLAGS)]
+    flags = [flag.keyword for flag in block.take(*FLAGS)]
     persistence = block.words("persistence_timeout")
     entry |= {
         **({"scheduler_flags": flags} if flags else {}),
         # Without a number it is keepalived's own.
-        **({"persistence_timeout": int((persistence or ["360"])[0])} if persistence is not None else {}),
+        **({"persistence_timeout": int((persistence or [DEFAULT_PERSISTENCE])[0])} if persistence is not None else {}),
         **block.values(
             persistence_netmask=("persistence_granularity", str),
             persistence_engine=("persistence_engine", str),
@@ -116,33 +115,18 @@ def _service(one: Statement, left: list[str]) -> dict[str, Any]:
             virtual_host=("virtualhost", str),
         ),
         **block.hooks(quorum_up="quorum_up", quorum_down="quorum_down"),
-        **{key: True for key, word in _SWITCHES.items() if block.says(word)},
+        **block.switches(one_packet="ops", omega="omega", inhibit_on_failure="inhibit_on_failure"),
     }
     entry["alpha"] = block.says("alpha")
     sorry = block.words("sorry_server")
     if sorry:
         method = block.words("sorry_server_lvs_method", "sorry_server_lb_kind")
-        entry["sorry_server"] = {**_server(sorry), **(_way(method) if method else {})}
-        if block.says("sorry_server_inhibit"):
-            entry["sorry_server_inhibit"] = True
+        entry["sorry_server"] = {**_server(sorry), **(way(method) if method else {})}
+        entry |= block.switches(sorry_server_inhibit="sorry_server_inhibit")
     times = _times(block)
     weight = block.values(weight=("weight", int))
     servers = [_real_server(server, weight, times, left) for server in block.take("real_server")]
     return {**entry, "real_servers": servers, **block.raw()}
-
-
-_SWITCHES = {"one_packet": "ops", "omega": "omega", "inhibit_on_failure": "inhibit_on_failure"}
-
-
-def _way(words: Sequence[str]) -> dict[str, Any]:
-    """How packets go to a server."""
-    found: dict[str, Any] = {"forwarding": words[0].lower()}
-    for word, following in zip(words[1:], [*words[2:], ""]):
-        if word in _TUNNEL:
-            found[_TUNNEL[word]] = int(following) if word == "port" else following
-        elif word in ("csum", "remcsum"):
-            found["tunnel_checksum"] = word
-    return found
 
 
 def _server(words: Sequence[str]) -> dict[str, Any]:
@@ -167,7 +151,7 @@ def _real_server(one: Statement, weight: dict[str, int], times: dict[str, Any], 
             virtual_host=("virtualhost", str),
         ),
         **block.hooks(notify_up="notify_up", notify_down="notify_down"),
-        **({"inhibit_on_failure": True} if block.says("inhibit_on_failure") else {}),
+        **block.switches(inhibit_on_failure="inhibit_on_failure"),
     }
     checks = [_check(single, times) for check in block.take(*_CHECKS) for single in _of_each_host(check)]
     if not checks:
@@ -178,13 +162,13 @@ def _real_server(one: Statement, weight: dict[str, int], times: dict[str, Any], 
 
 def _of_each_host(check: Statement) -> list[Statement]:
     """Return a check for each host that it names. keepalived 2.3 begins with several in one, and never ends."""
-    hosts = [child for child in check.children if child.words[0] == "host"]
+    hosts = check.named("host")
     common = [child for child in check.children if child not in hosts]
     return [replace(check, children=[*common, *host.children]) for host in hosts] or [check]
 
 
 def _check(one: Statement, times: dict[str, Any]) -> dict[str, Any]:
-    kind, block = _CHECKS[one.words[0]], Block(one.children)
+    kind, block = _CHECKS[one.keyword], Block(one.children)
     entry: dict[str, Any] = {"type": kind}
     if kind not in ("file", "bfd"):
         entry |= {**times, **_times(block)}
@@ -193,15 +177,10 @@ def _check(one: Statement, times: dict[str, Any]) -> dict[str, Any]:
     if kind in ("http", "https"):
         entry |= block.values(virtual_host=("virtualhost", str))
         entry["urls"] = [_url(Block(url.children)) for url in block.take("url")]
-        if block.says("enable_sni"):
-            entry["sni"] = True
+        entry |= block.switches(sni="enable_sni")
     elif kind == "misc":
         entry |= block.values(script=("misc_path", command), timeout=("misc_timeout", int))
-        user = block.words("user")
-        entry |= {
-            **({"user": " ".join(user)} if user else {}),
-            **({"dynamic_weight": True} if block.says("misc_dynamic") else {}),
-        }
+        entry |= block.user() | block.switches(dynamic_weight="misc_dynamic")
     elif kind == "dns":
         entry |= {"query_name": ".", **block.values(query_type=("type", str), query_name=("name", str))}
     elif kind == "smtp":

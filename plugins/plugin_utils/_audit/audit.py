@@ -13,13 +13,13 @@ from typing import Any
 
 from .. import _certificates
 from .._keepalived import table as _keepalived_table
+from .._keepalived.parser import CONFIGURATION
 from .._topology.tiers import TIERS
 from . import node as nodes
 from . import table
 from .model import Finding, Note
 from .routers import Holding, muted, on_others
 
-CONFIGURATION = "/etc/keepalived/keepalived.conf"
 # Of the JSON.
 SCHEMA = 1
 
@@ -75,8 +75,7 @@ class _Audit:
         self._tiers = tiers
         self._limits = limits
         self._now = now
-        self._findings: list[Finding] = []
-        self._notes: list[Note] = []
+        self._found: list[Finding | Note] = []
         self._said = {name: nodes.merged(one.roles) for name, one in readings.items()}
         self._described: dict[str, dict[str, Any]] = {name: {} for name in readings}
         self._directors = [one["name"] for one in topology["directors"]]
@@ -87,31 +86,21 @@ class _Audit:
             self._node(name, reading)
         routers = self._routers()
         self._tables(routers)
-        self._keep(
-            nodes.tiers(
-                (name, self._tiers[name], self._readings[name].release, self._described[name]["versions"])
-                for name in self._good
-            )
+        self._found += nodes.tiers(
+            (name, self._tiers[name], self._readings[name].release, self._described[name]["versions"])
+            for name in self._good
         )
         place = {name: number for number, name in enumerate([*self._readings, *TIERS])}
-        self._findings.sort(key=lambda one: (place.get(one.node, len(place)), one.subject))
-        self._notes.sort(key=lambda one: (place.get(one.node, len(place)), one.subject))
+        self._found.sort(key=lambda one: (place.get(one.node, len(place)), one.subject))
         for name in self._readings:
             self._describe(name, routers)
         return {
             "schema": SCHEMA,
             "time": self._now.isoformat(timespec="seconds"),
-            "findings": [one._asdict() for one in self._findings],
-            "information": [one._asdict() for one in self._notes],
+            "findings": [one._asdict() for one in self._found if isinstance(one, Finding)],
+            "information": [one._asdict() for one in self._found if isinstance(one, Note)],
             "nodes": self._described,
         }
-
-    def _keep(self, found: Iterator[Finding | Note]) -> None:
-        for one in found:
-            if isinstance(one, Finding):
-                self._findings.append(one)
-            else:
-                self._notes.append(one)
 
     def _node(self, name: str, reading: Reading) -> None:
         if name not in self._good:
@@ -119,36 +108,33 @@ class _Audit:
             remedy = "Make the host reachable: ansible -m ansible.builtin.ping must succeed."
             if re.search("temporary directory|No space left|Read-only file system", words):
                 remedy += " If its disk is full or read-only, add -e ansible_pipelining=true."
-            self._findings.append(Finding(name, "node", f"cannot be audited: {words.strip()}", remedy))
+            self._found.append(Finding(name, "node", f"cannot be audited: {words.strip()}", remedy))
             return
         for role, error in reading.broken.items():
             # Without Ansible's account of where a filter has refused.
             words = re.sub(r"^.*filter plugin '\S+' failed: ", "", error)
             remedy = "Run site.yml with --check to see the same error."
-            self._findings.append(
-                Finding(name, f"role {role}", f"nothing to compare with: {words}", remedy, "rendered")
-            )
+            self._found.append(Finding(name, f"role {role}", f"nothing to compare with: {words}", remedy, "rendered"))
         if reading.deaf:
             words = f"cannot listen for adverts: {reading.deaf}"
-            self._findings.append(Finding(name, "VRRP", words, "Check the virtual router's interfaces.", "cluster"))
-        self._keep(nodes.findings(name, self._said[name], reading.read))
-        self._keep(
-            nodes.clock(name, reading.read.get("clock"), reading.read["ntp_synchronised"], self._limits.clock_offset)
-        )
-        self._described[name]["versions"] = nodes.versions(self._said[name], reading.read)
-        self._described[name]["certificates"] = list(self._certificates(name, reading.read["certificates"]))
+            self._found.append(Finding(name, "VRRP", words, "Check the virtual router's interfaces.", "cluster"))
+        said, read = self._said[name], reading.read
+        self._found += nodes.findings(name, said, read)
+        self._found += nodes.clock(name, read.get("clock"), read["ntp_synchronised"], self._limits.clock_offset)
+        self._described[name]["versions"] = nodes.versions(said, read)
+        self._described[name]["certificates"] = list(self._certificates(name, read["certificates"]))
 
     def _certificates(self, name: str, found: Sequence[Mapping[str, str]]) -> Iterator[dict[str, Any]]:
         for one in found:
             left, names = _certificates.lasts(one["pem"], self._now)
             if left is None:
                 words, remedy = "is not a readable certificate", "Check the file, and run site.yml."
-                self._findings.append(Finding(name, one["path"], words, remedy, "services"))
+                self._found.append(Finding(name, one["path"], words, remedy, "services"))
                 continue
             yield {"path": one["path"], "names": names, "days_left": round(left, 1)}
             if left < self._limits.certificate_days:
                 words = f"certificate for {' '.join(names) or 'no name'}: {nodes.days(left)}"
-                self._findings.append(Finding(name, one["path"], words, "Renew it, and run site.yml.", "services"))
+                self._found.append(Finding(name, one["path"], words, "Renew it, and run site.yml.", "services"))
 
     def _routers(self) -> list[Holding]:
         addresses = {name: read["addresses"] for name, read in self._good.items()}
@@ -167,11 +153,10 @@ class _Audit:
             }
             unread = [name for name in members if name in self._readings and name not in self._good]
             holding = Holding(router, addresses, heard, unread, () if router["own_hosts"] else standby)
-            self._keep(muted(router, {name: read["values"] for name, read in self._good.items()}))
-            self._keep(holding.findings())
-            self._keep(holding.notes())
+            self._found += muted(router, {name: read["values"] for name, read in self._good.items()})
+            self._found += holding.findings()
+            self._found += on_others(router, addresses)
             result.append(holding)
-            self._keep(on_others(router, addresses))
         return result
 
     def _tables(self, routers: Sequence[Holding]) -> None:
@@ -188,7 +173,7 @@ class _Audit:
             reading = self._readings[name]
             if "services" not in reading.table:
                 words = f"cannot be read: {reading.table.get('msg', 'not asked for')}"
-                self._findings.append(Finding(name, "IPVS", words, "Run site.yml.", "kernel"))
+                self._found.append(Finding(name, "IPVS", words, "Run site.yml.", "kernel"))
                 continue
             content = next((one.get("content") for one in reading.read["files"] if one["path"] == CONFIGURATION), None)
             if content is None:
@@ -198,25 +183,24 @@ class _Audit:
             if reading.read["units"].get("keepalived", {}).get("ActiveState", "active") not in ("active", "reloading"):
                 if current:
                     words = f"{len(current)} services are in the kernel, but keepalived is not running"
-                    self._findings.append(Finding(name, "IPVS", words, "Start keepalived.", "kernel"))
+                    self._found.append(Finding(name, "IPVS", words, "Start keepalived.", "kernel"))
                 continue
-            expected = _keepalived_table.read(content, CONFIGURATION)
+            expected = _keepalived_table.read(content)
             others = table.kernel(self._said[name].get("static", ()))
             compared = table.Comparison(name, reading.read["values"], names)
             compared.compare(expected, current, others)
-            self._findings += compared.findings
-            self._notes += compared.notes
+            self._found += compared.found
             states[name] = compared.states
             if not others:
                 daemon = expected.sync_daemon
                 holding = next((one for one in routers if daemon and one.router["name"] == daemon.router), None)
                 master = holding.holds(name) if holding and len(holding.holders) == 1 else None
-                self._keep(table.daemons(name, expected, reading.table["sync_daemons"], master))
-                self._keep(table.timeouts(name, expected, reading.table["timeouts"]))
-        self._keep(table.unequal(states))
+                self._found += table.daemons(name, expected, reading.table["sync_daemons"], master)
+                self._found += table.timeouts(name, expected, reading.table["timeouts"])
+        self._found += table.unequal(states)
 
     def _describe(self, name: str, routers: Sequence[Holding]) -> None:
-        own = [one for one in self._findings if one.node == name]
+        own = [one for one in self._found if isinstance(one, Finding) and one.node == name]
         described = self._described[name]
         described["tier"] = self._tiers[name]
         described["reachable"] = name in self._good

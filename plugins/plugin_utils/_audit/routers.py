@@ -70,14 +70,11 @@ class Holding:
         """Tell whether a host holds all VIPs of the router."""
         return all(held.get(node) for held in self._held.values())
 
-    def findings(self) -> Iterator[Finding]:
-        """Yield what is wrong."""
+    def findings(self) -> Iterator[Finding | Note]:
+        """Yield what is wrong, and the directors that are on standby."""
         yield from self._about_vips()
         if len(self.holders) == 1:
             yield from self._about_adverts(self.holders[0])
-
-    def notes(self) -> Iterator[Note]:
-        """Yield the directors that are on standby."""
         for name in self._standby:
             if name in self.router["members"]:
                 yield Note(name, str(self.router["name"]), "on standby: it takes no VIP while another director is up")

@@ -7,7 +7,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Optional
 
-from ...module_utils._ipvs.model import HOST_NETMASKS, Destination, DestinationId, Service, ServiceId, Settings, family
+from ...module_utils._ipvs.model import HOST_NETMASKS, Destination, DestinationId, Service, ServiceId, Settings
+from .._keepalived.pool import service_id
 from .._keepalived.table import Expected, ExpectedTable, Server
 from .model import Finding, Note
 
@@ -25,10 +26,7 @@ def kernel(parameters: Sequence[Mapping[str, Any]]) -> Services:
     """Return the services that the module ipvs_info has returned."""
     found: Services = {}
     for one in parameters:
-        if one.get("fwmark"):
-            key = ServiceId(one.get("family") or "ipv4", "", "", 0, int(one["fwmark"]))
-        else:
-            key = ServiceId(family(one["address"]), one["protocol"], one["address"], int(one["port"]), 0)
+        key = service_id(one)
         settings = Settings(
             one["scheduler"],
             tuple(sorted(one.get("scheduler_flags") or ())),
@@ -56,8 +54,7 @@ class Comparison:
     """
 
     def __init__(self, node: str, files: Mapping[str, str], names: Mapping[str, str]) -> None:
-        self.findings: list[Finding] = []
-        self.notes: list[Note] = []
+        self.found: list[Finding | Note] = []
         self.states: States = {}
         self._node = node
         self._names = names
@@ -78,15 +75,14 @@ class Comparison:
             self._differ(str(key), service.settings, current[key].settings)
             self._servers(key, service, current[key].destinations)
         # Whoever has written what cannot be understood may have declared it.
-        unknown = [] if expected.unreadable else [key for key in current if key not in expected.services]
-        for key in unknown:
-            if key not in others:
+        for key in () if expected.unreadable else current:
+            if key not in expected.services and key not in others:
                 self._find(str(key), "in the kernel, but not declared", "Remove it: ipvsadm -D, or declare it.")
         for where, text in expected.unreadable:
-            self.notes.append(Note(self._node, where, f"not understood, and not audited: {text}"))
+            self.found.append(Note(self._node, where, f"not understood, and not audited: {text}"))
 
     def _find(self, subject: str, words: str, remedy: str) -> None:
-        self.findings.append(Finding(self._node, subject, words, remedy, "kernel"))
+        self.found.append(Finding(self._node, subject, words, remedy, "kernel"))
 
     def _subject(self, key: ServiceId, name: DestinationId) -> str:
         known = self._names.get(name.address)
@@ -153,7 +149,7 @@ class Comparison:
         if found.weight == expected:
             return self._as_wanted(subject, server, found.weight)
         if server.dynamic:
-            self.notes.append(Note(self._node, subject, f"weight {found.weight}, set by its health check"))
+            self.found.append(Note(self._node, subject, f"weight {found.weight}, set by its health check"))
             return None
         if found.weight == 0 and server.inhibit:
             self._find(subject, "weight 0 in the kernel: failed its health check (inhibit_on_failure)", _CHECK)
@@ -171,7 +167,7 @@ class Comparison:
             return "not drained" if weight else "weight 0"
         says = ", ".join(file.path for file in server.files if self._values.get(file.path))
         words = "drained" if not weight else f"weight {weight}, {server.value.weight} declared"
-        self.notes.append(Note(self._node, subject, f"{words} (by {says})"))
+        self.found.append(Note(self._node, subject, f"{words} (by {says})"))
         return "drained" if not weight else f"weight {weight}"
 
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""What keepalived's configuration claims of the IPVS table, whoever wrote it.
+"""The statements of keepalived's configuration, whoever wrote it, and what they claim of the IPVS table.
 
 Where it cannot be understood without running it (parameters, files elsewhere), it says so instead of guessing.
 """
@@ -8,13 +8,17 @@ Where it cannot be understood without running it (parameters, files elsewhere), 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from ...module_utils._managed_services import Claim, located
 
 FOLDER = "/etc/keepalived"
+CONFIGURATION = f"{FOLDER}/keepalived.conf"
+# keepalived's own.
+DEFAULT_SCHEDULER = "wlc"
+DEFAULT_PERSISTENCE = "360"
 # Statements that concern the table as a whole.
 KEYWORDS = ("lvs_flush", "lvs_flush_on_stop", "lvs_sync_daemon", "lvs_timeouts")
 
@@ -40,8 +44,25 @@ class Statement:
     children: list[Statement] = field(default_factory=list)
 
     @property
+    def keyword(self) -> str:
+        return self.words[0]
+
+    @property
     def text(self) -> str:
         return " ".join(self.words)
+
+    def named(self, *keywords: str) -> list[Statement]:
+        """Return the children of these keywords."""
+        return [child for child in self.children if child.keyword in keywords]
+
+    def behind(self, *keywords: str) -> list[str] | None:
+        """Return what stands behind the last child of these keywords; None where there is none."""
+        found = self.named(*keywords)
+        return found[-1].words[1:] if found else None
+
+    def value(self, *keywords: str, default: str = "") -> str:
+        """Return the first word of that."""
+        return (self.behind(*keywords) or [default])[0]
 
 
 def read(listing: str) -> Configuration:
@@ -50,14 +71,11 @@ def read(listing: str) -> Configuration:
     Args:
         listing: the lines of all files, each as ``FILE:NUMBER:TEXT``.
     """
-    all_of_them = list(statements(listing.splitlines()))
-    groups: dict[str, list[Statement]] = {}
-    for statement in all_of_them:
-        if statement.words[0] == "virtual_server_group" and len(statement.words) > 1:
-            groups.setdefault(statement.words[1], []).extend(statement.children)
+    all_of_them = statements(listing.splitlines())
+    groups = server_groups(all_of_them)
     found = Configuration([], [], {}, [])
     for statement in all_of_them:
-        keyword, values = statement.words[0], statement.words[1:]
+        keyword, values = statement.keyword, statement.words[1:]
         if keyword == "virtual_server" and values:
             _read_virtual_server(found, statement, groups)
         elif keyword.startswith("include") and values and not _is_listed(values[0]):
@@ -68,8 +86,13 @@ def read(listing: str) -> Configuration:
     return found
 
 
-def statements(lines: Iterable[str]) -> Iterator[Statement]:
-    """Yield every statement, those of blocks with their children."""
+def parse(text: str, name: str = CONFIGURATION) -> list[Statement]:
+    """Return the statements of one file."""
+    return statements(f"{name}:{number}:{line}" for number, line in enumerate(text.splitlines(), 1))
+
+
+def statements(lines: Iterable[str]) -> list[Statement]:
+    """Return every statement, those of blocks with their children. Each line is ``FILE:NUMBER:TEXT``."""
     latest = Statement("", [""])
     blocks: list[Statement] = []
     file, found = "", []
@@ -97,12 +120,43 @@ def statements(lines: Iterable[str]) -> Iterator[Statement]:
                     blocks[-1].children.append(statement)
             else:
                 statement.words.append(word.strip('"'))
-    yield from found
+    return found
+
+
+def having_values(found: Iterable[Statement], *keywords: str) -> list[Statement]:
+    """Return the statements of these keywords, without those that have nothing behind the keyword."""
+    return [one for one in found if one.keyword in keywords and len(one.words) > 1]
+
+
+def server_groups(found: Iterable[Statement]) -> dict[str, list[Statement]]:
+    """Return the members of each virtual_server_group, by its name."""
+    groups: dict[str, list[Statement]] = {}
+    for one in having_values(found, "virtual_server_group"):
+        groups.setdefault(one.words[1], []).extend(one.children)
+    return groups
+
+
+def switched_on(words: Sequence[str] | None) -> bool:
+    """Tell whether a switch is on, by what stands behind it."""
+    return words is not None and not (words and words[0] in ("off", "false", "no"))
+
+
+def way(words: Sequence[str]) -> dict[str, Any]:
+    """Return how packets go to a server, by what stands behind lvs_method."""
+    found: dict[str, Any] = {"forwarding": words[0].lower()}
+    for word, following in zip(words[1:], [*words[2:], ""]):
+        if word == "type":
+            found["tunnel_type"] = following
+        elif word == "port":
+            found["tunnel_port"] = int(following)
+        elif word in ("csum", "remcsum"):
+            found["tunnel_checksum"] = word
+    return found
 
 
 def _read_virtual_server(found: Configuration, server: Statement, groups: dict[str, list[Statement]]) -> None:
-    protocols = [child.words[1] for child in server.children if child.words[0] == "protocol" and len(child.words) > 1]
-    protocol = protocols[-1].lower() if protocols else "udp"
+    protocols = having_values(server.children, "protocol")
+    protocol = protocols[-1].words[1].lower() if protocols else "udp"
     members = [Statement(server.where, server.words[1:])]
     if server.words[1] == "group":
         members = groups.get(" ".join(server.words[2:]), members)
@@ -114,10 +168,7 @@ def _read_virtual_server(found: Configuration, server: Statement, groups: dict[s
             found.unreadable.append((member.where, text))
             continue
         found.claims.append(claim)
-        servers = [
-            child.words[1] for child in server.children if child.words[:1] == ["real_server"] and child.words[1:]
-        ]
-        found.real_servers.extend((claim, address) for address in servers)
+        found.real_servers.extend((claim, one.words[1]) for one in having_values(server.children, "real_server"))
 
 
 def _is_listed(path: str) -> bool:

@@ -40,13 +40,13 @@ def changes(
     former = None if keepalived is None else read(keepalived)
     found = Changes([], [])
     for service in table:
-        key = _key(service)
+        key = service_id(service)
         declared = next((one for one in virtual_services if is_on(one, key)), None)
         if declared is None:
             if former is None or any(claim.is_on(key) for claim in former.claims):
                 _leave(found, service, service["destinations"])
-            continue
-        _change(found, service, declared, former, weighed)
+        else:
+            _change(found, service, declared, former, weighed)
     return found
 
 
@@ -68,7 +68,7 @@ def web_ports(
     """
     own = set(map(_canonical, addresses))
     for service in table:
-        declared = next((one for one in virtual_services if one["http"] and is_on(one, _key(service))), None)
+        declared = next((one for one in virtual_services if one["http"] and is_on(one, service_id(service))), None)
         port = next((_name(service, one)[1] for one in service["destinations"] if one["address"] in own), 0)
         if not declared or not port:
             continue
@@ -100,7 +100,7 @@ def _change(
     if leaving and not serving and not entering and former is not None:
         # Nobody is left to serve meanwhile: the newcomers must come first. Who was known before and is not in the
         # table has failed. Where there are none either, such as when the forwarding of all changes, nothing is gained.
-        key = _key(service)
+        key = service_id(service)
         known = {_canonical(address) for claim, address in former.real_servers if claim.is_on(key)}
         entering = [
             one
@@ -116,14 +116,8 @@ def _change(
 
 def _changes_port(wanted: Parameters, leaving: Sequence[Parameters]) -> bool:
     """Tell whether it serves now at another port, and can at the new one. NAT's gateway may not be there before NAT."""
-    return any(
-        one["address"] == wanted["address"] and one["weight"] and (wanted["forwarding"] != "nat" or _is_nat(one))
-        for one in leaving
-    )
-
-
-def _is_nat(destination: Parameters) -> bool:
-    return bool(destination["forwarding"] == "nat")
+    same = [one for one in leaving if one["address"] == wanted["address"] and one["weight"]]
+    return any(wanted["forwarding"] != "nat" or one["forwarding"] == "nat" for one in same)
 
 
 def _goes_another_way(destination: Parameters, wanted: Parameters) -> bool:
@@ -180,11 +174,12 @@ def _name(service: Parameters, destination: Parameters) -> tuple[str, int]:
     return destination["address"], holder.get("port") or 0
 
 
-def _key(service: Parameters) -> ServiceId:
+def service_id(service: Mapping[str, Any]) -> ServiceId:
+    """Of a service in the words of the modules ipvs and ipvs_info."""
     if service.get("fwmark"):
-        return ServiceId(service["family"], "", "", 0, service["fwmark"])
+        return ServiceId(service.get("family") or "ipv4", "", "", 0, int(service["fwmark"]))
     address = service["address"]
-    return ServiceId(family(address), service["protocol"], address, service["port"], 0)
+    return ServiceId(family(address), service["protocol"], address, int(service["port"]), 0)
 
 
 def _canonical(address: str) -> str:

@@ -10,7 +10,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from ...module_utils._ipvs.model import (
+    FLAGS,
     HOST_NETMASKS,
+    NUMBERED_FLAGS,
     SCHEDULER_FLAGS,
     TUNNEL_TYPES,
     WEIGHTS,
@@ -20,15 +22,20 @@ from ...module_utils._ipvs.model import (
     Settings,
 )
 from ...module_utils._managed_services import Claim, located
-from .parser import Statement, statements
+from .parser import (
+    DEFAULT_PERSISTENCE,
+    DEFAULT_SCHEDULER,
+    Statement,
+    having_values,
+    parse,
+    server_groups,
+    switched_on,
+    way,
+)
 
-# keepalived's own.
-_DEFAULT_SCHEDULER = "wlc"
-_DEFAULT_PERSISTENCE = 360
 # More is nobody's declaration, but a slip.
 _LARGEST_RANGE = 65536
 _NUMBER = re.compile(r"[+-]?\d+")
-_FLAGS = {flag for flags in SCHEDULER_FLAGS.values() for flag in flags}
 
 
 class Tracked(NamedTuple):
@@ -84,21 +91,18 @@ class ExpectedTable(NamedTuple):
     unreadable: list[tuple[str, str]]
 
 
-def read(text: str, path: str = "/etc/keepalived/keepalived.conf") -> ExpectedTable:
+def read(text: str) -> ExpectedTable:
     """Return what the text of one file asks for."""
     found = ExpectedTable({}, None, {}, [])
-    read_ones = list(statements(f"{path}:{number}:{line}" for number, line in enumerate(text.splitlines(), 1)))
-    groups: dict[str, list[Statement]] = {}
+    statements = parse(text)
+    groups = server_groups(statements)
     files: dict[str, Tracked] = {}
-    for one in read_ones:
-        keyword, values = one.words[0], one.words[1:]
-        if keyword == "virtual_server_group" and values:
-            groups.setdefault(values[0], []).extend(one.children)
-        elif keyword in ("track_file", "vrrp_track_file") and values and one.children:
-            weight = _last(one, "weight", default="1")
-            files[values[0]] = Tracked(_last(one, "file"), int(weight) if _NUMBER.fullmatch(weight) else 1)
-    for one in read_ones:
-        keyword, values = one.words[0], one.words[1:]
+    for one in having_values(statements, "track_file", "vrrp_track_file"):
+        if one.children:
+            weight = one.value("weight")
+            files[one.words[1]] = Tracked(one.value("file"), int(weight) if _NUMBER.fullmatch(weight) else 1)
+    for one in statements:
+        keyword, values = one.keyword, one.words[1:]
         try:
             if keyword == "virtual_server" and values:
                 found.services.update(_services(one, groups, files))
@@ -113,26 +117,10 @@ def read(text: str, path: str = "/etc/keepalived/keepalived.conf") -> ExpectedTa
     return found
 
 
-def _values(one: Statement, *keywords: str) -> list[str] | None:
-    """Return what stands behind the last of these keywords; None where there is none."""
-    found = [child.words[1:] for child in one.children if child.words[0] in keywords]
-    return found[-1] if found else None
-
-
-def _last(one: Statement, *keywords: str, default: str = "") -> str:
-    values = _values(one, *keywords)
-    return values[0] if values else default
-
-
-def _has(one: Statement, keyword: str) -> bool:
-    values = _values(one, keyword)
-    return values is not None and values[:1] not in (["off"], ["false"], ["no"])
-
-
 def _services(
     server: Statement, groups: Mapping[str, Sequence[Statement]], files: Mapping[str, Tracked]
 ) -> Iterator[tuple[ServiceId, Expected]]:
-    protocol = _last(server, "protocol", default="udp").lower()
+    protocol = server.value("protocol", default="udp").lower()
     members = [server.words[1:]]
     if server.words[1] == "group":
         members = [member.words for member in groups[" ".join(server.words[2:])]] if len(server.words) > 2 else []
@@ -144,8 +132,8 @@ def _services(
 
 def _keys(claim: Claim, server: Statement) -> Iterator[ServiceId]:
     if claim.first is None or claim.last is None:
-        addresses = [child.words[1] for child in server.children if child.words[0] == "real_server" and child.words[1:]]
-        six = _last(server, "ip_family", default="inet6" if any(":" in one for one in addresses[:1]) else "inet")
+        real = having_values(server.children, "real_server")
+        six = server.value("ip_family", default="inet6" if real and ":" in real[0].words[1] else "inet")
         yield ServiceId("ipv6" if six == "inet6" else "ipv4", "", "", 0, claim.fwmark)
         return
     if int(claim.last) - int(claim.first) >= _LARGEST_RANGE:
@@ -156,83 +144,69 @@ def _keys(claim: Claim, server: Statement) -> Iterator[ServiceId]:
 
 
 def _expected(server: Statement, key: ServiceId, files: Mapping[str, Tracked]) -> Expected:
-    forwarding = _forwarding(_values(server, "lvs_method", "lb_kind") or ["NAT"])
-    real = [child for child in server.children if child.words[0] == "real_server" and child.words[1:]]
-    sorry = _values(server, "sorry_server")
+    forwarding = _forwarding(server.behind("lvs_method", "lb_kind") or ["NAT"])
+    real = having_values(server.children, "real_server")
+    sorry = server.behind("sorry_server")
     found = None
     if sorry:
-        method = _values(server, "sorry_server_lvs_method", "sorry_server_lb_kind")
+        method = server.behind("sorry_server_lvs_method", "sorry_server_lb_kind")
         value = _forwarding(method) if method else forwarding
-        found = Sorry(_name(sorry, key, value), value._replace(weight=1), _has(server, "sorry_server_inhibit"))
+        found = Sorry(_name(sorry, key, value), value, switched_on(server.behind("sorry_server_inhibit")))
     return Expected(
         settings=_settings(server, key),
         servers=dict(_server(child, server, key, forwarding, files) for child in real),
         sorry=found,
-        quorum=int(_last(server, "quorum", default="1")),
+        quorum=int(server.value("quorum", default="1")),
     )
 
 
 def _settings(server: Statement, key: ServiceId) -> Settings:
-    scheduler = _last(server, "lvs_sched", "lb_algo", default=_DEFAULT_SCHEDULER)
-    named = SCHEDULER_FLAGS.get(scheduler, ())
-    flags = set()
-    for child in server.children:
-        word = child.words[0]
-        if word in _FLAGS:
-            flags.add(word)
-        elif word in ("flag-1", "flag-2", "flag-3"):
-            number = int(word[-1]) - 1
-            flags.add(named[number] if number < len(named) else word)
+    scheduler = server.value("lvs_sched", "lb_algo", default=DEFAULT_SCHEDULER)
+    names = dict(zip(NUMBERED_FLAGS, SCHEDULER_FLAGS.get(scheduler, ())))
+    flags = {names.get(one.keyword, one.keyword) for one in server.named(*FLAGS)}
     timeout, netmask, engine = 0, HOST_NETMASKS[key.family], ""
-    values = _values(server, "persistence_timeout")
+    values = server.behind("persistence_timeout")
     if values is not None:
-        timeout = int(values[0]) if values else _DEFAULT_PERSISTENCE
-        netmask = _last(server, "persistence_granularity", default=netmask)
+        timeout = int(values[0] if values else DEFAULT_PERSISTENCE)
+        netmask = server.value("persistence_granularity", default=netmask)
         if key.family == "ipv4" and netmask.isdigit():
             netmask = str(ipaddress.ip_network(f"0.0.0.0/{netmask}").netmask)
-        engine = _last(server, "persistence_engine")
-    return Settings(scheduler, tuple(sorted(flags)), _has(server, "ops"), timeout, netmask, engine)
+        engine = server.value("persistence_engine")
+    return Settings(scheduler, tuple(sorted(flags)), switched_on(server.behind("ops")), timeout, netmask, engine)
 
 
 def _forwarding(words: Sequence[str]) -> Destination:
     """Return a destination with the way that packets take to it."""
-    value = Destination(words[0].lower(), 1)
-    for word, following in zip(words[1:], [*words[2:], ""]):
-        if word == "type" and following in TUNNEL_TYPES:
-            value = value._replace(tunnel_type=following)
-        elif word == "port":
-            value = value._replace(tunnel_port=int(following))
-        elif word in ("csum", "remcsum"):
-            value = value._replace(tunnel_checksum=word)
-    return value
+    value = Destination(weight=1, **way(words))
+    return value if value.tunnel_type in TUNNEL_TYPES else value._replace(tunnel_type="ipip")
 
 
 def _server(
     child: Statement, server: Statement, key: ServiceId, forwarding: Destination, files: Mapping[str, Tracked]
 ) -> tuple[DestinationId, Server]:
-    method = _values(child, "lvs_method", "lb_kind")
+    method = child.behind("lvs_method", "lb_kind")
     value = (_forwarding(method) if method else forwarding)._replace(
-        weight=int(_last(child, "weight", default=_last(server, "weight", default="1"))),
-        upper_threshold=int(_last(child, "uthreshold", default="0")),
-        lower_threshold=int(_last(child, "lthreshold", default="0")),
+        weight=int(child.value("weight", default=server.value("weight", default="1"))),
+        upper_threshold=int(child.value("uthreshold", default="0")),
+        lower_threshold=int(child.value("lthreshold", default="0")),
     )
-    tracked = [_tracked(check, files) for check in child.children if check.words[0] == "FILE_CHECK"]
-    dynamic = any(_has(check, "misc_dynamic") for check in child.children if check.words[0] == "MISC_CHECK")
-    inhibit = _has(server, "inhibit_on_failure") or _has(child, "inhibit_on_failure")
+    tracked = [_tracked(check, files) for check in child.named("FILE_CHECK")]
+    dynamic = any(switched_on(check.behind("misc_dynamic")) for check in child.named("MISC_CHECK"))
+    inhibit = switched_on(server.behind("inhibit_on_failure")) or switched_on(child.behind("inhibit_on_failure"))
     return _name(child.words[1:], key, value), Server(value, tuple(tracked), dynamic, inhibit)
 
 
 def _tracked(check: Statement, files: Mapping[str, Tracked]) -> Tracked:
     """With a weight of its own, which may stand behind the file's name, or that of the file."""
-    name, *rest = _values(check, "track_file") or [""]
+    name, *rest = check.behind("track_file") or [""]
     known = files.get(name, Tracked("", 0))
-    own = rest[1] if rest[:1] == ["weight"] else _last(check, "weight")
+    own = rest[1] if rest[:1] == ["weight"] else check.value("weight")
     return known._replace(multiplier=int(own)) if own else known
 
 
-def _name(words: Sequence[str], key: ServiceId, way: Destination) -> DestinationId:
+def _name(words: Sequence[str], key: ServiceId, value: Destination) -> DestinationId:
     """Where nothing translates, the kernel has the service's port; of a mark it has none."""
-    port = int(words[1]) if len(words) > 1 and way.forwarding == "nat" and not key.fwmark else key.port
+    port = int(words[1]) if len(words) > 1 and value.forwarding == "nat" and not key.fwmark else key.port
     return DestinationId(str(ipaddress.ip_address(words[0])), port)
 
 

@@ -10,6 +10,7 @@ import math
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
+from ...module_utils._ipvs.model import endpoint
 from .._topology.tiers import TIERS
 
 KILLS = ("keepalived", "interface", "host")
@@ -282,8 +283,7 @@ def _is_address(text: str) -> bool:
 
 
 def _url(address: str, port: int, path: str) -> str:
-    host = f"[{address}]" if ":" in address else address
-    return f"http://{host}{'' if port == 80 else f':{port}'}{path}"
+    return f"http://{endpoint(address, port).removesuffix(':80')}{path}"
 
 
 def warning(plan: Mapping[str, Any]) -> str:

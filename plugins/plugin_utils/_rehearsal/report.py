@@ -106,7 +106,7 @@ def report(plan: Mapping[str, Any], seen: Seen) -> dict[str, Any]:
     phases = dict(_phases(plan, seen, order))
     readings = {name: read(samples, plan["timeout"]) for name, samples in phases.items()}
     whole = read(seen.samples, plan["timeout"])
-    outage_s = _outage_s(plan, phases["takeover"])
+    outage_s = _outage_s(plan, phases["takeover"], readings["takeover"])
     limit_s = round(plan["bound_s"] + plan["tolerance"], 4)
     holders = _holders(plan, seen)
     trouble = list(seen.trouble)
@@ -154,12 +154,11 @@ def _phases(plan: Mapping[str, Any], seen: Seen, order: _Order) -> Iterator[tupl
     yield "return", within(seen.samples, restored)
 
 
-def _outage_s(plan: Mapping[str, Any], takeover: Sequence[Sample]) -> float:
+def _outage_s(plan: Mapping[str, Any], takeover: Sequence[Sample], reading: Reading) -> float:
     """From the first failure to the last before the service is quiet again, at its worst.
 
     Where the VIP moves away and back in one, the longest time without an answer.
     """
-    reading = read(takeover, plan["timeout"])
     if plan["kill"] == "keepalived" and reading.failed:
         return reading.longest_gap_s or reading.outage_s
     return round(max(stretches([one.at for one in takeover if one.failed], plan["settle_s"]), default=0.0), 3)
