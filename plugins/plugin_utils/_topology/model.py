@@ -654,8 +654,12 @@ def family(address: str) -> str:
     return f"ipv{ipaddress.ip_address(address).version}"
 
 
+def bracketed(address: str) -> str:
+    return f"[{address}]" if ":" in address else address
+
+
 def endpoint(address: str, port: int) -> str:
-    return f"[{address}]:{port}" if family(address) == "ipv6" else f"{address}:{port}"
+    return f"{bracketed(address)}:{port}"
 
 
 def settings_of(record: object, kind: type) -> dict[str, Any]:

@@ -52,7 +52,4 @@ def _where(service: VirtualService) -> str:
     marks = [service.fwmark] if service.fwmark else [one.fwmark for one in service.endpoints if one.fwmark]
     if marks:
         return f"mark {' '.join(map(str, marks))}"
-    return " ".join(
-        f"[{one.address}]:{one.port}" if ":" in one.address else f"{one.address}:{one.port}"
-        for one in service.endpoints
-    )
+    return " ".join(endpoint(one.address, one.port) for one in service.endpoints)

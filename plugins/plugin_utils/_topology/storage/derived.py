@@ -9,7 +9,7 @@ import uuid
 from collections.abc import Iterable
 
 from ..declared.declaration import Declaration
-from ..model import Export, Mount, family
+from ..model import Export, Mount, bracketed, family
 from .declared import DeclaredShare
 
 # A share keeps its file handles when its files move to another disk or host.
@@ -98,7 +98,7 @@ def _mount(share: DeclaredShare, servers: Iterable[str], path: str) -> Mount:
         name=share.name,
         unit=unit(share.mount),
         server=first,
-        source=f"{','.join(map(_bracketed, named))}:{path}",
+        source=f"{','.join(map(bracketed, named))}:{path}",
         path=share.mount,
         options=merged(usual, share.mount_options),
         type=kind,
@@ -115,10 +115,6 @@ def unit(path: str) -> str:
 
 def _below_root(declared: Declaration, share: DeclaredShare) -> str:
     return share.path[len(declared.share_root) :]
-
-
-def _bracketed(address: str) -> str:
-    return f"[{address}]" if ":" in address else address
 
 
 def _export_options(share: DeclaredShare) -> list[str]:

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.model import Listener, SyncDaemon, Track
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.model import Listener, SyncDaemon, Track, endpoint
 from unit.support.keepalived_examples import BOTH_FAMILIES, EXAMPLES, VIP6
 from unit.support.topology_inventories import VIP, long, service, short
 
@@ -185,3 +185,8 @@ def test_a_name_is_also_that_of_tls() -> None:
     """Else nginx may refuse who names none."""
     (found,) = build(long(service(virtual_host="shop.example.org"), nginx_sites=SECURED)).virtual_services
     assert found.check.sni
+
+
+def test_a_range_is_spelt_as_an_endpoint_too() -> None:
+    assert endpoint("192.0.2.10-20", 80) == "192.0.2.10-20:80"
+    assert endpoint("2001:db8::10-1f", 80) == "[2001:db8::10-1f]:80"
