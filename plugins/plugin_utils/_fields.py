@@ -133,6 +133,10 @@ class Entry:
     def problem(self, message: str, remedy: str) -> None:
         self.problems.add(self.item, message, remedy)
 
+    def require(self, key: str, remedy: str) -> None:
+        if key not in self:
+            self.problem(f"no {key}.", remedy)
+
     def get(self, key: str, default: Any = None) -> Any:
         value = self.values.get(key)
         return default if value is None else value

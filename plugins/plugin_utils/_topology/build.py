@@ -8,7 +8,6 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from .clusters import Groups, clusters, overlaps, without_web
-from .declared.carriers import Carriers
 from .declared.inventory import Inventory, Reader
 from .derived.topology import derive
 from .model import Topology, TopologyError
@@ -23,10 +22,9 @@ def build(inventory: Inventory) -> Topology:
     """Return the topology of an inventory that is one cluster."""
     reader = Reader(inventory)
     declared = reader.declaration([tier.read for tier in _PACKAGES])
-    carriers = Carriers(declared)
-    if problems := reader.problems() + validate(declared, carriers, [tier.RULES for tier in _PACKAGES]):
+    if problems := reader.problems() + validate(declared, [tier.RULES for tier in _PACKAGES]):
         raise TopologyError(problems)
-    topology = derive(declared, carriers, [tier.open_ports for tier in _PACKAGES])
+    topology = derive(declared, [tier.open_ports for tier in _PACKAGES])
     for tier in _PACKAGES:
         tier.derive(topology, declared)
     return topology

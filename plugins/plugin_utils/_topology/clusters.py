@@ -96,7 +96,7 @@ def overlaps(topologies: Sequence[Topology]) -> Iterator[Problem]:
     for topology in topologies:
         for host in topology.nodes:
             hosts.setdefault(host, []).append(topology.cluster)
-        for vip in dict.fromkeys(vip.partition("/")[0] for one in topology.virtual_routers for vip in one.vips):
+        for vip in dict.fromkeys(vip.bare for one in topology.virtual_routers for vip in one.addresses):
             addresses.setdefault(vip, []).append(topology.cluster)
     for found, remedy in (
         (hosts, f"Set its {NAME} or ha_web_vip to that of one. The other can name it by {{address: ...}}."),

@@ -70,12 +70,12 @@ class Check:
     """A health check. path and status are those of the first URL, empty and 0 where there is none."""
 
     type: str
-    path: str
-    status: int
-    interval: float
-    timeout: float
-    retries: int
-    retry_delay: float
+    path: str = ""
+    status: int = 0
+    interval: float = 1.0
+    timeout: float = 1.0
+    retries: int = 1
+    retry_delay: float = 0.2
     # The real server's, where it is 0.
     port: int = 0
     urls: list[Url] = field(default_factory=list)
@@ -250,6 +250,11 @@ class Vip:
     label: str = ""
     scope: str = ""
 
+    @property
+    def bare(self) -> str:
+        """The address without its prefix length."""
+        return self.address.partition("/")[0]
+
 
 @dataclass(frozen=True)
 class Route:
@@ -422,10 +427,10 @@ class SyncDaemon:
     It follows a virtual router: the master sends, the others receive. Without one every director does both.
     """
 
-    enabled: bool
-    id: int
-    interface: str
-    router: str
+    enabled: bool = True
+    id: int = 0
+    interface: str = ""
+    router: str = ""
 
 
 @dataclass(frozen=True)
@@ -568,14 +573,14 @@ class Node:
     address: str
     management_address: str
     addresses: list[str]
-    local_vips: list[str]
-    listeners: list[Listener]
-    nat_replies: list[NatReply]
-    tunnel_ends: list[TunnelEnd]
-    openings: list[Opening]
-    unstated: list[str]
-    exports: list[Export]
-    mounts: list[Mount]
+    local_vips: list[str] = field(default_factory=list)
+    listeners: list[Listener] = field(default_factory=list)
+    nat_replies: list[NatReply] = field(default_factory=list)
+    tunnel_ends: list[TunnelEnd] = field(default_factory=list)
+    openings: list[Opening] = field(default_factory=list)
+    unstated: list[str] = field(default_factory=list)
+    exports: list[Export] = field(default_factory=list)
+    mounts: list[Mount] = field(default_factory=list)
 
 
 @dataclass(frozen=True)

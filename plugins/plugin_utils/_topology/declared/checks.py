@@ -14,16 +14,7 @@ from ..model import Check, Url
 from .fields import CHECK_INTERVALS, RETRIES, RETRY_DELAYS, STATUSES, read_raw, read_script
 
 DEFAULT_URL = Url(path="/health", statuses=["200"])
-DEFAULT_CHECK = Check(
-    type="http",
-    path="/health",
-    status=200,
-    interval=1.0,
-    timeout=1.0,
-    retries=1,
-    retry_delay=0.2,
-    urls=[DEFAULT_URL],
-)
+DEFAULT_CHECK = Check("http", DEFAULT_URL.path, 200, urls=[DEFAULT_URL])
 # Another key of a URL makes it the user's own: the status is then only what is said.
 _CONTENT_KEYS = ("digest", "regex")
 _URL_KEYS = ("path", "status", *_CONTENT_KEYS, "regex_options", "virtual_host")
@@ -94,8 +85,6 @@ def _check(problems: Problems, item: str, value: Any, usual: str, number: str = 
     entry = Entry(problems, label, value, CHECK_KEYS[kind])
     check = Check(
         type=kind,
-        path="",
-        status=0,
         interval=entry.seconds("interval", CHECK_INTERVALS, DEFAULT_CHECK.interval),
         timeout=entry.seconds("timeout", CHECK_INTERVALS, DEFAULT_CHECK.timeout),
         retries=entry.integer("retries", RETRIES, DEFAULT_CHECK.retries),
@@ -217,11 +206,10 @@ def _statuses(entry: Entry, default: list[str]) -> list[str]:
     value = entry.values.get("status")
     if value is None:
         return list(default)
+    if isinstance(value, str) and "-" in value:
+        value = [value]
     if not isinstance(value, list):
-        if isinstance(value, str) and "-" in value:
-            value = [value]
-        else:
-            return [str(entry.integer("status", STATUSES, 200))]
+        return [str(entry.integer("status", STATUSES, 200))]
     statuses = []
     for status in value:
         ends = STATUS_RANGE.fullmatch(status) if isinstance(status, str) else None
@@ -256,8 +244,7 @@ def _smtp(entry: Entry) -> dict[str, Any]:
 
 
 def _dns(entry: Entry) -> dict[str, Any]:
-    if "query_name" not in entry:
-        entry.problem("no query_name.", "Write the name that the server must know: query_name: www.example.org.")
+    entry.require("query_name", "Write the name that the server must know: query_name: www.example.org.")
     return {
         "query_name": entry.match("query_name", WORD, "a domain name", "Write it without spaces: www.example.org."),
         "query_type": entry.choice("query_type", QUERY_TYPES, QUERY_TYPES[0]),
@@ -271,15 +258,13 @@ def _misc(entry: Entry) -> dict[str, Any]:
 
 
 def _file(entry: Entry) -> dict[str, Any]:
-    if "track_file" not in entry:
-        entry.problem("no track_file.", "Name one of ha_web_track_files.")
+    entry.require("track_file", "Name one of ha_web_track_files.")
     name = entry.match("track_file", WORD, "a name", NAME_REMEDY)
     return {"track_file": name, "track_file_weight": entry.integer("weight", FILE_WEIGHTS, 1)}
 
 
 def _bfd(entry: Entry) -> dict[str, Any]:
-    if "bfd" not in entry:
-        entry.problem("no bfd.", "Name one of ha_web_bfd.")
+    entry.require("bfd", "Name one of ha_web_bfd.")
     return {"bfd": entry.match("bfd", WORD, "a name", NAME_REMEDY)}
 
 

@@ -4,12 +4,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
+from functools import cached_property
 
-from ..model import FailoverMail, LvsTimeouts, NotifyFifo, Script, TrackFile, TrackProcess, family
+from ..model import FailoverMail, LvsTimeouts, NotifyFifo, Script, SyncDaemon, TrackFile, TrackProcess, Vip, family
 from ..storage.declared import DeclaredShare
 from ..tiers import TIERS
-from .routers import DeclaredRouter, DeclaredSyncDaemon, DeclaredSyncGroup
+from .routers import DeclaredRouter, DeclaredSyncGroup, interface_address
 from .services import DeclaredRealServer, DeclaredService, DeclaredSorryServer
 from .tracking import DeclaredBfd
 
@@ -21,8 +23,6 @@ class Declaration:
     # The hosts of each tier that is a group of the inventory.
     groups: dict[str, list[str]]
     hosts: list[str]
-    # Those that cluster-wide variables are read from.
-    members: list[str] = field(default_factory=list)
     # Further hosts that use a tier, and so need an address.
     clients: list[str] = field(default_factory=list)
     retired: list[str] = field(default_factory=list)
@@ -42,7 +42,6 @@ class Declaration:
     addresses: dict[str, str] = field(default_factory=dict)
     second_addresses: dict[str, str] = field(default_factory=dict)
     priorities: dict[str, int] = field(default_factory=dict)
-    vip: str = ""
     services: list[DeclaredService] = field(default_factory=list)
     # By host, where its nginx speaks TLS.
     tls_ports: dict[str, set[int]] = field(default_factory=dict)
@@ -58,7 +57,7 @@ class Declaration:
     files: list[TrackFile] = field(default_factory=list)
     bfd: list[DeclaredBfd] = field(default_factory=list)
     fifo: NotifyFifo | None = None
-    sync_daemon: DeclaredSyncDaemon = field(default_factory=DeclaredSyncDaemon)
+    sync_daemon: SyncDaemon = field(default_factory=SyncDaemon)
     lvs_timeouts: LvsTimeouts = field(default_factory=LvsTimeouts)
     share_root: str = ""
     shares: list[DeclaredShare] = field(default_factory=list)
@@ -115,9 +114,20 @@ class Declaration:
         """Where directors reach it; a tunnel may lead to an address of the other family."""
         return server.address or self.address(server.name, service.family) or self.addresses.get(server.name, "")
 
+    def real_servers(self) -> list[DeclaredRealServer]:
+        return [server for service in self.services for server in service.real_servers]
+
+    def service_addresses(self) -> list[str]:
+        """All that clients speak to."""
+        return [address for service in self.services for address in service.addresses()]
+
+    def trackable(self) -> dict[str, Sequence[Script | TrackProcess | TrackFile | DeclaredBfd]]:
+        """What routers can track besides interfaces, by field of the topology."""
+        return {"scripts": self.scripts, "processes": self.processes, "files": self.files, "bfd": self.bfd}
+
     def other_servers(self) -> list[str]:
         """The hosts that serve, and are no web servers. A director that is only a sorry server is its owner's."""
-        named = [server.name for service in self.services for server in service.real_servers]
+        named = [server.name for server in self.real_servers()]
         named += [name for service in self.services for name in service.hosts() if name not in self.directors]
         web = set(self.web)
         return [name for name in dict.fromkeys(named) if name in self.addresses and name not in web]
@@ -125,6 +135,66 @@ class Declaration:
     def watchers(self) -> list[str]:
         """The hosts that look at all others for the Graphic Monitor. Directors ask each other, too."""
         return list(dict.fromkeys([*self.monitors, *self.directors])) if self.monitored else []
+
+    def router_of(self, service: DeclaredService) -> DeclaredRouter | None:
+        """The router a service names, or that lists its address, or that is the only one of its family.
+
+        Never one with hosts of its own. Found once for all services, so ask only when the routers are read.
+        """
+        return self._routers_of_services[service.item]
+
+    @cached_property
+    def _routers_of_services(self) -> dict[str, DeclaredRouter | None]:
+        return {service.item: self._find_router(service) for service in self.services}
+
+    def _find_router(self, service: DeclaredService) -> DeclaredRouter | None:
+        named = self.routers_by_name().get(service.router)
+        if service.router and not (named and named.own_hosts):
+            return named
+        for router in self.director_routers:
+            if not router.listed().keys().isdisjoint(service.addresses()):
+                return router
+        same = [router for router in self.director_routers if router.family == service.family]
+        return same[0] if len(same) == 1 else None
+
+    def routers_by_name(self) -> dict[str, DeclaredRouter]:
+        return {router.name: router for router in self.routers}
+
+    def vips(self, router: DeclaredRouter) -> list[Vip]:
+        """The addresses of its services, in their order, and those that only it lists; spelt as it lists them."""
+        services = [service for service in self.services if self.router_of(service) is router]
+        served = {address: Vip(interface_address(address)) for service in services for address in service.addresses()}
+        return list((served | router.listed()).values())
+
+    def carrier(self, address: str) -> DeclaredRouter | None:
+        """The router that lists an address as one of its vips."""
+        return next((router for router in self.routers if address in router.listed()), None)
+
+    def gateways(self, service: DeclaredService) -> list[str]:
+        """The NAT gateways of its family that are always where the service is."""
+        router = self.router_of(service)
+        together = self._together(router) if router else []
+        return [one for one in self.nat_gateways if family(one) == service.family and self.carrier(one) in together]
+
+    def _together(self, router: DeclaredRouter) -> list[DeclaredRouter]:
+        by_name = self.routers_by_name()
+        for group in self.sync_groups:
+            if router.name in group.routers:
+                return [by_name[name] for name in group.routers if name in by_name]
+        return [router]
+
+    def sender(self, router: DeclaredRouter, host: str) -> str:
+        """The address a host's adverts come from, empty where it has none of the family."""
+        return router.addresses.get(host) or self.address(host, router.family)
+
+    def ranks(self, router: DeclaredRouter) -> dict[str, int]:
+        """The priority of each of its hosts."""
+        if router.priorities:
+            return router.priorities
+        if router.master or router.own_hosts:
+            order = sorted(router.hosts, key=lambda name: name != router.master)
+            return {name: by_rank(order.index(name)) for name in router.hosts}
+        return dict(self.priorities)
 
 
 def by_rank(place: int) -> int:

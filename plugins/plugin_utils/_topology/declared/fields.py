@@ -60,9 +60,8 @@ def read_hook(entry: Entry, key: str) -> Hook:
 
 
 def read_script(entry: Entry) -> Hook:
-    if "script" not in entry:
-        entry.problem("no script.", "Write the command: script: /usr/local/bin/check argument.")
-    elif isinstance(entry.values["script"], dict):
+    entry.require("script", "Write the command: script: /usr/local/bin/check argument.")
+    if isinstance(entry.get("script"), dict):
         entry.problem("script is a mapping.", "Write the command as script, and the user as user.")
     return Hook(read_hook(entry, "script").command, read_user(entry))
 

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping, Sequence
+from functools import cached_property
 from typing import Any
 
 from ..._fields import ip, with_port
@@ -19,7 +20,6 @@ class Hosts:
         self.web = list(groups.get("web", ()))
         self._known = set(groups.get("all", ()))
         self._address = address
-        self._at: dict[str, str] | None = None
 
     def __contains__(self, name: str) -> bool:
         return name in self._known
@@ -57,14 +57,13 @@ class Hosts:
         if "port" not in rest:
             word, rest["port"] = with_port(word)
         if key == "name" and (address := ip(word)):
-            name = self._names().get(address)
+            name = self._names.get(address)
             return {**rest, "name": name} if name else {**rest, "address": address}
         return {**rest, key: word}
 
     def _is_group(self, word: str) -> bool:
         return word not in self._known and word in self._groups
 
+    @cached_property
     def _names(self) -> Mapping[str, str]:
-        if self._at is None:
-            self._at = {address: name for name in self._groups.get("all", ()) if (address := self._address(name))}
-        return self._at
+        return {address: name for name in self._groups.get("all", ()) if (address := self._address(name))}

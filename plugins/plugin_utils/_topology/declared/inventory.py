@@ -11,6 +11,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import Any
 
 from ....module_utils._problems import Problem
@@ -89,6 +90,8 @@ class Reader:
         self.found = Problems()
         self._unreadable: dict[tuple[str, str], list[str]] = {}
         self._nameless: list[str] = []
+        # Those that cluster-wide variables are read from.
+        self._members: list[str] = []
         self._tier_routers: list[tuple[str, Entry]] = []
         self._known_address = replace(inventory, read=self._read).address
         self.hosts = Hosts(inventory.groups, self._known_address)
@@ -103,28 +106,23 @@ class Reader:
             elsewhere=list(self.inventory.elsewhere),
             other_groups=[name for name, hosts in groups.items() if hosts and name not in _GROUPS],
         )
-        members = [host for name, hosts in declared.groups.items() if name != "monitor" for host in hosts]
-        self._monitor(declared, [*members, *groups.get("monitor", ())])
-        members = declared.members = list(dict.fromkeys(members + declared.monitors))
-        found = self.found
-        vrid = found.integer("ha_web_vrid", "", self.shared("ha_web_vrid", members), VRIDS, DEFAULT_VRID)
+        self._monitor(declared)
+        vrid = self._integer("ha_web_vrid", VRIDS, DEFAULT_VRID)
         item = "ha_web_advert_interval"
-        interval = advert_interval(found, item, {"": self.shared(item, members)}, DEFAULT_ADVERT_INTERVAL)
+        interval = advert_interval(self.found, item, {"": self.shared(item)}, DEFAULT_ADVERT_INTERVAL)
         for place, name in enumerate(declared.directors):
             declared.priorities[name] = self._priority(name, place)
-        vip = self._vip(members)
+        vip = self._vip()
         declared.written_vip = with_port(vip or "")[0]
-        declared.vip = ip(declared.written_vip)
-        declared.services = self._services(members, vip)
+        declared.services = self._services(vip)
         declared.tls_ports = self._tls_ports(declared)
-        declared.nat_gateways = read_gateways(found, self.shared("ha_web_nat_gateway", members))
-        item = "ha_web_eaccelerator_port"
-        declared.eaccelerator_port = found.integer(item, "", self.shared(item, declared.web), (0, PORTS[1]), 0)
+        declared.nat_gateways = read_gateways(self.found, self.shared("ha_web_nat_gateway"))
+        declared.eaccelerator_port = self._integer("ha_web_eaccelerator_port", (0, PORTS[1]), 0, declared.web)
         for read in tiers:
             read(self, declared)
-        self._routers(declared, members, vrid, interval)
-        self._addresses(declared, members)
-        self._watched(declared, members)
+        self._routers(declared, vrid, interval)
+        self._addresses(declared)
+        self._watched(declared)
         self._of_roles(declared)
         return declared
 
@@ -157,12 +155,13 @@ class Reader:
                 hosts.append(host)
             return None
 
-    def shared(self, variable: str, hosts: Sequence[str]) -> Any:
-        """The value of a cluster-wide variable, which may be set on any of the hosts.
+    def shared(self, variable: str, hosts: Sequence[str] | None = None) -> Any:
+        """The value of a cluster-wide variable, which may be set on any of the hosts; by default, of the members.
 
         Without directors the groups have other names, and everybody's variables tell what is declared.
         """
         groups = self.inventory.groups
+        hosts = self._members if hosts is None else hosts
         asked = hosts if hosts and groups.get("directors") else groups.get("all", ())
         found = [(host, value) for host in asked if (value := self._read(host, variable)) is not None]
         if not found:
@@ -179,35 +178,39 @@ class Reader:
                 break
         return first
 
+    def _integer(
+        self, variable: str, allowed: tuple[int, int], default: int, hosts: Sequence[str] | None = None
+    ) -> int:
+        return self.found.integer(variable, "", self.shared(variable, hosts), allowed, default)
+
     def _priority(self, name: str, place: int) -> int:
         value = self._read(name, "keepalived_priority")
         return self.found.integer(name, "keepalived_priority", value, PRIORITIES, by_rank(place))
 
-    def _addresses(self, declared: Declaration, members: Sequence[str]) -> None:
+    def _addresses(self, declared: Declaration) -> None:
         """Of all hosts that take part, those of services included."""
-        named = [server.name for service in declared.services for server in service.real_servers if not server.address]
-        known_hosts = set(declared.hosts)
+        named = [server.name for server in declared.real_servers() if not server.address]
         sorry = [service.sorry_server for service in declared.services if service.sorry_server]
         named += [server.name for server in sorry if not server.address]
         named += declared.clients
         named += [host for router in declared.routers for host in router.hosts]
-        for name in dict.fromkeys([*members, *named]):
-            if name in known_hosts:
-                declared.addresses[name] = self._address(name)
-                second = self._read(name, "ha_web_address6")
-                declared.written[name] = [one for one in (self._read(name, "ha_web_address"), second) if ip(one)]
-                if second is not None:
-                    declared.second_addresses[name] = self._second_address(name, second, declared.addresses[name])
-                declared.management[name] = self._management_address(name)
+        for name in dict.fromkeys([*self._members, *named]):
+            if name not in self.hosts:
+                continue
+            if first := self._address(name):
+                declared.addresses[name] = first
+            second = self._read(name, "ha_web_address6")
+            declared.written[name] = [one for one in (self._read(name, "ha_web_address"), second) if ip(one)]
+            if second is not None and (address := self._second_address(name, second, first)):
+                declared.second_addresses[name] = address
+            if management := self._management_address(name):
+                declared.management[name] = management
         if self._nameless:
             self.found.add(
                 names(self._nameless),
                 "no IP address is known, and the DNS knows no such name.",
                 "Set ha_web_address to the address the other nodes reach it at.",
             )
-        for known in (declared.addresses, declared.second_addresses, declared.management):
-            for name in [name for name, address in known.items() if not address]:
-                del known[name]
 
     def _address(self, name: str) -> str:
         address, stated = self._known_address(name), self._read(name, "ha_web_address")
@@ -217,26 +220,23 @@ class Reader:
             self._nameless.append(name)
         return address
 
-    def _monitor(self, declared: Declaration, hosts: Sequence[str]) -> None:
-        """Without it, hosts of its group alone take no part."""
-        found, item = self.found, "ha_web_monitor"
-        declared.monitored = Entry(found, item, {"": self.shared(item, hosts)}, [""]).boolean("", True)
-        item = "ha_web_monitor_port"
-        value = self.shared(item, hosts)
-        declared.monitor_port = found.integer(item, "", value, (1, PORTS[1]), DEFAULT_MONITOR_PORT)
+    def _monitor(self, declared: Declaration) -> None:
+        """Without it, hosts of its group alone take no part: so it decides who the members are."""
+        others = [host for name, hosts in declared.groups.items() if name != "monitor" for host in hosts]
+        hosts, item = [*others, *declared.groups["monitor"]], "ha_web_monitor"
+        declared.monitored = Entry(self.found, item, {"": self.shared(item, hosts)}, [""]).boolean("", True)
+        declared.monitor_port = self._integer("ha_web_monitor_port", PORTS, DEFAULT_MONITOR_PORT, hosts)
         if declared.monitored:
-            declared.monitors = list(self.inventory.groups.get("monitor", ())) or list(declared.directors)
+            declared.monitors = list(declared.groups["monitor"] or declared.directors)
+        self._members = list(dict.fromkeys(others + declared.monitors))
 
     def _management_address(self, name: str) -> str:
         value = self._read(name, "ha_web_management_address")
-        address = "" if value is None else ip(value)
-        if value is not None and not address:
+        if value is not None and not ip(value):
             self.found.add(
-                name,
-                f"ha_web_management_address {quote(value)} is not an IP address.",
-                address_remedy(value),
+                name, f"ha_web_management_address {quote(value)} is not an IP address.", address_remedy(value)
             )
-        return address
+        return ip(value)
 
     def _second_address(self, name: str, value: Any, first: str) -> str:
         address = ip(value)
@@ -256,8 +256,8 @@ class Reader:
             return ""
         return address
 
-    def _services(self, members: Sequence[str], vip: str | None) -> list[DeclaredService]:
-        declared = self.shared("ha_web_virtual_services", members)
+    def _services(self, vip: str | None) -> list[DeclaredService]:
+        declared = self.shared("ha_web_virtual_services")
         found = self.found
         if declared is None:
             if vip is None and not self._unreadable:
@@ -296,7 +296,7 @@ class Reader:
         """Sites may need facts, which nobody has yet: then they are taken as they are written."""
         found: dict[str, set[int]] = {}
         last, ports = None, set[int]()
-        for name in dict.fromkeys(server.name for service in declared.services for server in service.real_servers):
+        for name in dict.fromkeys(server.name for server in declared.real_servers()):
             try:
                 sites = self.inventory.read(name, "nginx_sites") if name in declared.hosts else None
             except UnreadableError as error:
@@ -307,9 +307,9 @@ class Reader:
                 found[name] = ports
         return found
 
-    def _vip(self, members: Sequence[str]) -> str | None:
+    def _vip(self) -> str | None:
         """As it is written; None where it is not set; empty, and reported, where it is no address."""
-        value = self.shared("ha_web_vip", members)
+        value = self.shared("ha_web_vip")
         words = re.findall(r"[^\s,]+", value.strip("[]")) if isinstance(value, str) else []
         written = words if words and all(map(ip, words)) else value
         if isinstance(written, list) and len(written) > 1:
@@ -332,10 +332,11 @@ class Reader:
         """
         self._tier_routers.append((name, Entry(self.found, item, dict(values), ROUTER_KEYS)))
 
-    def _routers(self, declared: Declaration, members: Sequence[str], vrid: int, interval: float) -> None:
+    def _routers(self, declared: Declaration, vrid: int, interval: float) -> None:
         """Those of the directors come first."""
-        value = self.shared("ha_web_virtual_routers", members)
+        value = self.shared("ha_web_virtual_routers")
         written = router_entries(self.found, value)
+        read = partial(read_router, services=declared.services, interval=interval)
         routers: list[DeclaredRouter] = []
         own: list[DeclaredRouter] = []
         for name, entry in [*self._tier_routers, *written]:
@@ -344,38 +345,37 @@ class Reader:
             kind = own if own_hosts else routers
             if hosts or not own_hosts:
                 number = default_vrid(vrid, len(kind), own_hosts=own_hosts)
-                kind.append(read_router(entry, name, hosts, number, interval, own_hosts=own_hosts))
+                kind.append(read(entry, name, hosts, number, own_hosts=own_hosts))
             else:
                 declared.unread_routers.append(name)
         declared.routers_declared = bool(routers) or (value is not None and not written)
         if not declared.routers_declared:
             # Packets with a mark come for the VIP, which no service has as its address then.
-            marked = [declared.vip] if declared.vip and any(one.marked() for one in declared.services) else []
+            vip = ip(declared.written_vip)
+            marked = [vip] if vip and any(one.marked() for one in declared.services) else []
             spoken_to = [service.addresses()[0] for service in declared.services if service.addresses()]
             listed = [*marked, *declared.nat_gateways]
             for name in dict.fromkeys(map(family, [*spoken_to, *marked])):
                 values = {"family": name, "vips": [one for one in listed if family(one) == name]}
                 entry = Entry(self.found, "ha_web_vip", values, ROUTER_KEYS)
-                routers.append(read_router(entry, f"ha_web_{name}", declared.directors, vrid, interval))
+                routers.append(read(entry, f"ha_web_{name}", declared.directors, vrid))
         declared.routers = routers + own
-        declared.sync_groups = read_sync_groups(self.found, self.shared("ha_web_sync_groups", members))
-        declared.sync_daemon = read_sync_daemon(self.found, self.shared("ha_web_sync_daemon", members))
+        declared.sync_groups = list(read_sync_groups(self.found, self.shared("ha_web_sync_groups")))
+        first_vrid = routers[0].vrid if routers else vrid
+        declared.sync_daemon = read_sync_daemon(self.found, self.shared("ha_web_sync_daemon"), first_vrid)
 
-    def _watched(self, declared: Declaration, members: Sequence[str]) -> None:
+    def _watched(self, declared: Declaration) -> None:
         found = self.found
-        declared.scripts += read_scripts(found, self.shared("ha_web_scripts", members))
-        declared.processes += read_processes(found, self.shared("ha_web_track_processes", members))
-        declared.files += read_files(found, self.shared("ha_web_track_files", members))
+        declared.scripts += read_scripts(found, self.shared("ha_web_scripts"))
+        declared.processes += read_processes(found, self.shared("ha_web_track_processes"))
+        declared.files += read_files(found, self.shared("ha_web_track_files"))
         hosts = {name: declared.addresses_of(name) for name in declared.hosts}
-        declared.bfd = read_bfd(found, self.shared("ha_web_bfd", members), declared.directors, hosts)
-        declared.fifo = read_fifo(found, self.shared("ha_web_notify_fifo", members))
-        item = "ha_web_lvs_timeouts"
-        declared.lvs_timeouts = read_lvs_timeouts(found, item, self.shared(item, members))
-        declared.mail = read_mail(found, self.shared("ha_web_failover_mail", members))
-        item = "ha_web_keepalived_raw"
-        declared.raw = raw_lines(found, item, self.shared(item, members))
-        item = "ha_web_keepalived_blocks"
-        declared.blocks = raw_lines(found, item, self.shared(item, members))
+        declared.bfd += read_bfd(found, self.shared("ha_web_bfd"), declared.directors, hosts)
+        declared.fifo = read_fifo(found, self.shared("ha_web_notify_fifo"))
+        declared.lvs_timeouts = read_lvs_timeouts(found, self.shared("ha_web_lvs_timeouts"))
+        declared.mail = read_mail(found, self.shared("ha_web_failover_mail"))
+        declared.raw = raw_lines(found, "ha_web_keepalived_raw", self.shared("ha_web_keepalived_raw"))
+        declared.blocks = raw_lines(found, "ha_web_keepalived_blocks", self.shared("ha_web_keepalived_blocks"))
 
 
 def _balances(declared: Declaration, router: Entry) -> bool:

@@ -15,9 +15,10 @@ TIMEOUTS = (0, min(SECONDS[1], 31 * 24 * 3600))
 TIMEOUT_KEYS = ("tcp", "tcpfin", "udp")
 
 
-def read_lvs_timeouts(problems: Problems, item: str, value: Any) -> LvsTimeouts:
+def read_lvs_timeouts(problems: Problems, value: Any) -> LvsTimeouts:
     if value is None:
         return LvsTimeouts()
+    item = "ha_web_lvs_timeouts"
     if not isinstance(value, dict):
         problems.add(item, f"{quote(value)} is not a mapping.", "Write {tcp: 900, tcpfin: 120, udp: 300}, in seconds.")
         return LvsTimeouts()

@@ -32,5 +32,5 @@ def read_mail(problems: Problems, value: Any) -> FailoverMail | None:
         to=receivers,
         sender=entry.match("from", ADDRESS, "a mail address", "Write keepalived@example.org."),
         relay=entry.match("relay", RELAY, "a host", "Write the name or address of a mail server.", "127.0.0.1"),
-        port=entry.integer("port", (1, PORTS[1]), 25),
+        port=entry.integer("port", PORTS, 25),
     )

@@ -34,9 +34,7 @@ class Networks:
         self._stated = {*stated(vips), *stated(one for written in declared.written.values() for one in written)}
         self._directors = [address for name in declared.directors for address in declared.addresses_of(name)]
         self._directors += [address for router in declared.director_routers for address in router.addresses.values()]
-        self._directors += [
-            vip.address.partition("/")[0] for one in declared.director_routers for vip in one.vips if vip.interface
-        ]
+        self._directors += [vip.bare for router in declared.director_routers for vip in router.vips if vip.interface]
 
     def neighbours(self, one: str, other: str) -> bool:
         around = [network for network in self._stated if ipaddress.ip_address(one) in network]

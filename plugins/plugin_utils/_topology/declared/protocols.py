@@ -5,12 +5,10 @@
 from __future__ import annotations
 
 import re
-from dataclasses import replace
 from typing import Any
 
 from ..._fields import PORTS, Entry, quote, whole
 from ..model import Check
-from .checks import DEFAULT_CHECK
 
 FTP_DATA, FTP = 20, 21
 # Of a client at its FTP server: its data connections must reach the same one.
@@ -35,7 +33,7 @@ _RANGE = re.compile(r"([0-9]{4,5}) *(?:-|:|\.\.) *([0-9]{4,5})")
 
 def plain_check(port: int) -> Check:
     """The check of a service that is not HTTP, and declares none."""
-    return replace(DEFAULT_CHECK, type="smtp" if port in SMTP else "tcp", path="", status=0, urls=[])
+    return Check("smtp" if port in SMTP else "tcp")
 
 
 def read_ports(entry: Entry) -> list[int]:

@@ -7,16 +7,17 @@ from __future__ import annotations
 import ipaddress
 import math
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from ....module_utils._ipvs.model import FWMARKS
 from ..._fields import CORRECT, INTERFACE, Entry, Problems, entries, quote
-from ..model import FAMILIES, Notify, Route, RouterSettings, RoutingRule, Vip
+from ..model import FAMILIES, Notify, Route, RouterSettings, RoutingRule, SyncDaemon, Vip, family
 from .fields import ADVERT_INTERVALS, PRIORITIES, VRIDS, names, read_raw, read_settings, setting_keys
 from .hosts import Hosts
-from .tracking import TRACK_KEYS, DeclaredTracking, check_members, read_notify, read_tracking
+from .services import DeclaredService
+from .tracking import TRACK_KEYS, DeclaredTracking, by_member, read_notify, read_tracking
 
 VERSIONS = (2, 3)
 # Above ha_web_vrid, where routers with hosts of their own begin.
@@ -61,7 +62,7 @@ PASSWORD = re.compile(r"[A-Za-z0-9_.,:=@%+/*~^-]+")
 
 @dataclass(frozen=True)
 class DeclaredRouter(RouterSettings):
-    """Without priorities they come from the master, or from the hosts' order. family is empty where not stated."""
+    """Without priorities they come from the master, or from the hosts' order."""
 
     item: str
     hosts: list[str]
@@ -75,6 +76,10 @@ class DeclaredRouter(RouterSettings):
     vips: list[Vip]
     track: DeclaredTracking
 
+    def listed(self) -> dict[str, Vip]:
+        """Its vips, by their bare addresses."""
+        return {vip.bare: vip for vip in self.vips}
+
 
 @dataclass(frozen=True)
 class DeclaredSyncGroup:
@@ -84,15 +89,6 @@ class DeclaredSyncGroup:
     track: DeclaredTracking
     notify: Notify
     raw: list[str]
-
-
-@dataclass(frozen=True)
-class DeclaredSyncDaemon:
-    """Without an id it is the first router's."""
-
-    enabled: bool = True
-    id: int | None = None
-    interface: str = ""
 
 
 def router_entries(problems: Problems, value: Any) -> list[tuple[str, Entry]]:
@@ -123,7 +119,14 @@ def default_vrid(base: int, place: int, *, own_hosts: bool) -> int:
 
 
 def read_router(
-    entry: Entry, name: str, members: Sequence[str], vrid: int, interval: float, *, own_hosts: bool = False
+    entry: Entry,
+    name: str,
+    members: Sequence[str],
+    vrid: int,
+    *,
+    services: Sequence[DeclaredService],
+    interval: float,
+    own_hosts: bool = False,
 ) -> DeclaredRouter:
     version = entry.integer("version", VERSIONS, 3)
     if version == 2 and "advert_interval" not in entry:
@@ -136,7 +139,7 @@ def read_router(
         own_hosts=own_hosts,
         hosts=list(members),
         vrid=entry.integer("vrid", VRIDS, vrid),
-        family=entry.choice("family", FAMILIES, "ipv4") if "family" in entry else "",
+        family=_family(entry, name, vips, services),
         interfaces=_interfaces(entry, members),
         addresses=_addresses(entry, members),
         peers=[found for one in entry.items("peers") if (found := entry.problems.literal(f"{entry.item}, peers", one))],
@@ -156,6 +159,18 @@ def read_router(
         notify=read_notify(entry),
         raw=read_raw(entry),
     )
+
+
+def _family(entry: Entry, name: str, vips: Sequence[Vip], services: Sequence[DeclaredService]) -> str:
+    """As stated, or as its own addresses or the services that name it tell, or as all services do."""
+    if "family" in entry:
+        return entry.choice("family", FAMILIES, "ipv4")
+    if vips:
+        return family(vips[0].bare)
+    for service in services:
+        if service.router == name:
+            return service.family
+    return "ipv6" if services and all(service.family == "ipv6" for service in services) else "ipv4"
 
 
 def advert_interval(
@@ -185,9 +200,8 @@ def advert_interval(
 def _interfaces(entry: Entry, members: Sequence[str]) -> dict[str, str]:
     value = entry.values.get("interface")
     if not isinstance(value, dict):
-        interface = entry.interface()
-        return dict.fromkeys(members, interface)
-    check_members(entry, "interface", value, members)
+        return dict.fromkeys(members, entry.interface())
+    by_member(entry, "interface", value, members)
     for interface in value.values():
         if not isinstance(interface, str) or not INTERFACE.fullmatch(interface):
             entry.problem(
@@ -198,14 +212,9 @@ def _interfaces(entry: Entry, members: Sequence[str]) -> dict[str, str]:
 
 def _addresses(entry: Entry, members: Sequence[str]) -> dict[str, str]:
     value = entry.mapping("addresses")
-    if not value:
-        return {}
-    check_members(entry, "addresses", value, members)
-    return {
-        name: address
-        for name in members
-        if name in value and (address := entry.problems.literal(f"{entry.item}, addresses", value[name]))
-    }
+    written = by_member(entry, "addresses", value, members) if value else {}
+    item = f"{entry.item}, addresses"
+    return {name: address for name, one in written.items() if (address := entry.problems.literal(item, one))}
 
 
 def _master(entry: Entry, members: Sequence[str]) -> str:
@@ -225,13 +234,10 @@ def _master(entry: Entry, members: Sequence[str]) -> str:
 
 def _priorities(entry: Entry, members: Sequence[str]) -> dict[str, int]:
     value = entry.mapping("priorities")
-    if not value:
-        return {}
-    check_members(entry, "priorities", value, members)
+    written = by_member(entry, "priorities", value, members) if value else {}
     return {
-        name: entry.problems.integer(entry.item, f"priority of {name}", value[name], PRIORITIES, 100)
-        for name in members
-        if name in value
+        name: entry.problems.integer(entry.item, f"priority of {name}", one, PRIORITIES, 100)
+        for name, one in written.items()
     }
 
 
@@ -300,7 +306,7 @@ def _network(entry: Entry, key: str) -> str:
     if value is None or value == "default":
         return str(value or "")
     try:
-        return str(ipaddress.ip_network(value)) if isinstance(value, str) else str(ipaddress.ip_network(str(value)))
+        return str(ipaddress.ip_network(str(value)))
     except ValueError:
         entry.problem(f"{key} {quote(value)} is not a network.", "Write 198.51.100.0/24, or default for a route.")
         return ""
@@ -329,8 +335,7 @@ def _rule(entry: Entry, index: int, value: Any) -> RoutingRule | None:
         return None
     rule = Entry(entry.problems, label, value, RULE_KEYS)
     for key in ("table", "priority"):
-        if key not in rule:
-            rule.problem(f"no {key}.", "Write {from: ..., table: 100, priority: 1000}.")
+        rule.require(key, "Write {from: ..., table: 100, priority: 1000}.")
     return RoutingRule(
         _network(rule, "from"),
         _network(rule, "to"),
@@ -344,18 +349,14 @@ def _table(entry: Entry) -> str:
     return entry.match("table", TABLE, "a routing table", "Write its number, or its name.")
 
 
-def read_sync_groups(problems: Problems, value: Any) -> list[DeclaredSyncGroup]:
-    found = []
+def read_sync_groups(problems: Problems, value: Any) -> Iterator[DeclaredSyncGroup]:
     variable = "ha_web_sync_groups"
     for name, entry in entries(problems, variable, value, SYNC_GROUP_KEYS, "{name: ..., routers: [...]}"):
         routers = entry.items("routers")
         if not all(isinstance(router, str) for router in routers):
             entry.problem("routers is not a list of names.", "Write names of ha_web_virtual_routers.")
             routers = []
-        found.append(
-            DeclaredSyncGroup(entry.item, name, routers, read_tracking(entry), read_notify(entry), read_raw(entry))
-        )
-    return found
+        yield DeclaredSyncGroup(entry.item, name, routers, read_tracking(entry), read_notify(entry), read_raw(entry))
 
 
 def read_gateways(problems: Problems, value: Any) -> list[str]:
@@ -365,13 +366,12 @@ def read_gateways(problems: Problems, value: Any) -> list[str]:
     return list(dict.fromkeys(address for one in values if (address := problems.literal(item, one))))
 
 
-def read_sync_daemon(problems: Problems, value: Any) -> DeclaredSyncDaemon:
-    values = {"enabled": value} if isinstance(value, (int, str)) else value
-    if values is None:
-        return DeclaredSyncDaemon()
-    if not isinstance(values, dict):
-        problems.add("ha_web_sync_daemon", f"{quote(value)} is neither true nor false.", CORRECT)
-        return DeclaredSyncDaemon()
-    entry = Entry(problems, "ha_web_sync_daemon", values, SYNC_DAEMON_KEYS)
-    number = entry.integer("id", SYNC_IDS, 0) if "id" in entry else None
-    return DeclaredSyncDaemon(entry.boolean("enabled", True), number, entry.interface())
+def read_sync_daemon(problems: Problems, value: Any, default_id: int) -> SyncDaemon:
+    """Which router it follows is derived later."""
+    item = "ha_web_sync_daemon"
+    if value is not None and not isinstance(value, (dict, int, str)):
+        problems.add(item, f"{quote(value)} is neither true nor false.", CORRECT)
+        value = None
+    entry = Entry(problems, item, value if isinstance(value, dict) else {"enabled": value}, SYNC_DAEMON_KEYS)
+    number = entry.integer("id", SYNC_IDS, default_id)
+    return SyncDaemon(entry.boolean("enabled", True), number, entry.interface())

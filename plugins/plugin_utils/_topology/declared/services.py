@@ -58,10 +58,9 @@ class DeclaredSorryServer(SorryServer):
 
 
 @dataclass(frozen=True)
-class DeclaredEndpoint:
+class DeclaredEndpoint(Endpoint):
     """addresses are all of a range; none, with a mark."""
 
-    endpoint: Endpoint
     addresses: list[str]
 
 
@@ -100,7 +99,7 @@ class DeclaredService(ServiceSettings):
 
     def offers(self) -> list[tuple[str, int]]:
         """Each address that clients speak to, with each of its ports."""
-        grouped = [(address, one.endpoint.port) for one in self.endpoints for address in one.addresses]
+        grouped = [(address, one.port) for one in self.endpoints for address in one.addresses]
         return grouped + [(self.address, port) for port in self.ports if self.address]
 
     def hosts(self) -> list[str]:
@@ -108,7 +107,7 @@ class DeclaredService(ServiceSettings):
         return [one.name for one in (*self.real_servers, self.sorry_server) if one]
 
     def marked(self) -> bool:
-        return bool(self.fwmark) or any(declared.endpoint.fwmark for declared in self.endpoints)
+        return bool(self.fwmark) or any(declared.fwmark for declared in self.endpoints)
 
     def translated(self) -> bool:
         """Whether the answers of any of its servers must come back to a director."""
@@ -145,7 +144,7 @@ def read_service(
             entry.problem(
                 f"ports with {ways[-1]}.", "Remove ports: a mark has none, and each address of endpoints has its own."
             )
-        ports = [next((declared.endpoint.port for declared in endpoints), 0)]
+        ports = [next((declared.port for declared in endpoints), 0)]
     else:
         address, ports = _address_and_ports(entry, vip or "")
     protocol = read_protocol(entry)
@@ -229,16 +228,15 @@ def _endpoints(entry: Entry) -> list[DeclaredEndpoint]:
         if "fwmark" in one:
             if "port" in one:
                 one.problem("port with fwmark.", "Remove port: the rule that sets the mark decides about it.")
-            found.append(DeclaredEndpoint(Endpoint("", 0, one.integer("fwmark", FWMARKS, 1)), []))
+            found.append(DeclaredEndpoint("", 0, one.integer("fwmark", FWMARKS, 1), []))
             continue
         addresses = _range(one) if "addresses" in one else list(filter(None, [one.address("address")]))
-        if "port" not in one:
-            one.problem("no port.", "Write the port that the clients use; 0, every port, needs persistence.")
+        one.require("port", "Write the port that the clients use; 0, every port, needs persistence.")
         port = one.integer("port", (0, PORTS[1]), 80)
         if addresses:
             text = str(one.values["addresses"]) if "addresses" in one else addresses[0]
-            found.append(DeclaredEndpoint(Endpoint(text, port, 0), addresses))
-    if not found and isinstance(entry.values["endpoints"], list) and not entry.values["endpoints"]:
+            found.append(DeclaredEndpoint(text, port, 0, addresses))
+    if entry.values["endpoints"] == []:
         entry.problem("no endpoints.", "Write {address: 192.0.2.10, port: 80} or {fwmark: 1}.")
     return found
 

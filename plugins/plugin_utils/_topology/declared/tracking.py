@@ -5,9 +5,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Optional
 
 from ..._fields import FILE, INTERFACE, WORD, Entry, Problems, entries, ip, quote
 from ..model import Bfd, Notify, NotifyFifo, Script, TrackFile, TrackProcess
@@ -41,18 +41,12 @@ class DeclaredBfd(Bfd):
     item: str
 
 
-@dataclass(frozen=True)
-class DeclaredTracking:
-    """By field of the topology; a Track without a weight has that of the definition."""
-
-    of: dict[str, list[tuple[str, int | None]]]
-
-    def named(self, what: str) -> list[str]:
-        return [name for name, _weight in self.of.get(what, ())]
+# By field of the topology: names, each with its weight, or with None for that of the definition.
+DeclaredTracking = dict[str, list[tuple[str, Optional[int]]]]
 
 
 def read_tracking(entry: Entry) -> DeclaredTracking:
-    found: dict[str, list[tuple[str, int | None]]] = {}
+    found: DeclaredTracking = {what: [] for what in TRACK_KEYS.values()}
     for key, what in TRACK_KEYS.items():
         pattern = INTERFACE if what == "interfaces" else WORD
         for value in entry.items(key):
@@ -62,8 +56,8 @@ def read_tracking(entry: Entry) -> DeclaredTracking:
                 continue
             one = Entry(entry.problems, f"{entry.item}, {key} {values['name']}", values, ("name", "weight"))
             weight = one.integer("weight", TRACK_WEIGHTS, 0) if "weight" in one else None
-            found.setdefault(what, []).append((str(values["name"]), weight))
-    return DeclaredTracking(found)
+            found[what].append((str(values["name"]), weight))
+    return found
 
 
 def read_notify(entry: Entry) -> Notify:
@@ -72,84 +66,65 @@ def read_notify(entry: Entry) -> Notify:
     return Notify(**{key: read_hook(one, key) for key in NOTIFY_KEYS})
 
 
-def read_scripts(problems: Problems, value: Any) -> list[Script]:
-    found = []
+def read_scripts(problems: Problems, value: Any) -> Iterator[Script]:
     for name, entry in entries(problems, "ha_web_scripts", value, SCRIPT_KEYS, "{name: ..., script: /path argument}"):
         hook = read_script(entry)
         interval = entry.integer("interval", SCRIPT_INTERVALS, 1)
-        found.append(
-            Script(
-                name=name,
-                script=hook,
-                interval=interval,
-                # A busy machine delays a script; and it would on all directors at once.
-                timeout=entry.integer("timeout", SCRIPT_INTERVALS, min(2 * interval, SCRIPT_INTERVALS[1])),
-                weight=entry.integer("weight", TRACK_WEIGHTS, 0),
-                rise=entry.integer("rise", (1, RETRIES[1]), 1),
-                fall=entry.integer("fall", (1, RETRIES[1]), 2),
-                init_fail=entry.boolean("init_fail", False),
-            )
+        yield Script(
+            name=name,
+            script=hook,
+            interval=interval,
+            # A busy machine delays a script; and it would on all directors at once.
+            timeout=entry.integer("timeout", SCRIPT_INTERVALS, min(2 * interval, SCRIPT_INTERVALS[1])),
+            weight=entry.integer("weight", TRACK_WEIGHTS, 0),
+            rise=entry.integer("rise", (1, RETRIES[1]), 1),
+            fall=entry.integer("fall", (1, RETRIES[1]), 2),
+            init_fail=entry.boolean("init_fail", False),
         )
-    return found
 
 
-def read_processes(problems: Problems, value: Any) -> list[TrackProcess]:
-    found = []
+def read_processes(problems: Problems, value: Any) -> Iterator[TrackProcess]:
     variable = "ha_web_track_processes"
     for name, entry in entries(problems, variable, value, PROCESS_KEYS, "{name: ..., process: haproxy}"):
-        if "process" not in entry:
-            entry.problem("no process.", "Write the name of the process: process: haproxy.")
-        found.append(
-            TrackProcess(
-                name=name,
-                process=entry.match("process", PROCESS, "a process's name", "Write it without arguments."),
-                weight=entry.integer("weight", TRACK_WEIGHTS, 0),
-                quorum=entry.integer("quorum", (1, 65535), 1),
-                delay=entry.seconds("delay", (0.0, 3600.0), 0.0),
-            )
+        entry.require("process", "Write the name of the process: process: haproxy.")
+        yield TrackProcess(
+            name=name,
+            process=entry.match("process", PROCESS, "a process's name", "Write it without arguments."),
+            weight=entry.integer("weight", TRACK_WEIGHTS, 0),
+            quorum=entry.integer("quorum", (1, 65535), 1),
+            delay=entry.seconds("delay", (0.0, 3600.0), 0.0),
         )
-    return found
 
 
-def read_files(problems: Problems, value: Any) -> list[TrackFile]:
-    found = []
+def read_files(problems: Problems, value: Any) -> Iterator[TrackFile]:
     for name, entry in entries(
         problems, "ha_web_track_files", value, FILE_KEYS, "{name: ..., file: /run/keepalived/standby}"
     ):
-        if "file" not in entry:
-            entry.problem("no file.", "Write the absolute path: file: /run/keepalived/standby.")
-        found.append(
-            TrackFile(
-                name=name,
-                file=entry.match("file", FILE, "the path of a file", "Write an absolute path without spaces."),
-                weight=entry.integer("weight", TRACK_WEIGHTS, 1),
-                initial=entry.integer("initial", INITIAL, 0),
-            )
+        entry.require("file", "Write the absolute path: file: /run/keepalived/standby.")
+        yield TrackFile(
+            name=name,
+            file=entry.match("file", FILE, "the path of a file", "Write an absolute path without spaces."),
+            weight=entry.integer("weight", TRACK_WEIGHTS, 1),
+            initial=entry.integer("initial", INITIAL, 0),
         )
-    return found
 
 
 def read_bfd(
     problems: Problems, value: Any, directors: Sequence[str], hosts: Mapping[str, Sequence[str]]
-) -> list[DeclaredBfd]:
-    found = []
+) -> Iterator[DeclaredBfd]:
     for name, entry in entries(problems, "ha_web_bfd", value, BFD_KEYS, "{name: ..., neighbor: 192.0.2.1}"):
-        if "neighbor" not in entry:
-            entry.problem("no neighbor.", "Write an address or host, or a mapping from each director to its own.")
-        found.append(
-            DeclaredBfd(
-                item=entry.item,
-                name=name,
-                neighbors=_by_director(entry, "neighbor", directors, hosts),
-                sources=_by_director(entry, "source", directors, hosts),
-                interval_s=entry.seconds("interval", (0.01, 1000.0), 0.1),
-                idle_interval_s=entry.seconds("idle_interval", (1.0, 1000.0), 1.0),
-                multiplier=entry.integer("multiplier", (1, 255), 5),
-                passive=entry.boolean("passive", False),
-                weight=entry.integer("weight", TRACK_WEIGHTS, 0),
-            )
+        entry.require("neighbor", "Write an address or host, or a mapping from each director to its own.")
+        yield DeclaredBfd(
+            item=entry.item,
+            name=name,
+            neighbors=_by_director(entry, "neighbor", directors, hosts),
+            sources=_by_director(entry, "source", directors, hosts),
+            interval_s=entry.seconds("interval", (0.01, 1000.0), 0.1),
+            idle_interval_s=entry.seconds("idle_interval", (1.0, 1000.0), 1.0),
+            multiplier=entry.integer("multiplier", (1, 255), 5),
+            passive=entry.boolean("passive", False),
+            weight=entry.integer("weight", TRACK_WEIGHTS, 0),
         )
-    return found
 
 
 def _by_director(
@@ -171,11 +146,10 @@ def _by_director(
     if not isinstance(value, dict):
         address = resolve(value)
         return {name: address for name in directors if address}
-    check_members(entry, key, value, directors)
-    return {name: address for name in directors if name in value and (address := resolve(value[name]))}
+    return {name: address for name, one in by_member(entry, key, value, directors).items() if (address := resolve(one))}
 
 
-def check_members(entry: Entry, key: str, value: dict[str, Any], members: Sequence[str]) -> None:
+def by_member(entry: Entry, key: str, value: dict[str, Any], members: Sequence[str]) -> dict[str, Any]:
     """A mapping by host names all of the entry's hosts, which by default are the directors, and no others."""
     own = "hosts" in entry
     for name in value:
@@ -187,6 +161,7 @@ def check_members(entry: Entry, key: str, value: dict[str, Any], members: Sequen
         entry.problem(
             f"{key} does not name {', '.join(missing)}.", f"Write it for all {'hosts' if own else 'directors'}."
         )
+    return {name: value[name] for name in members if name in value}
 
 
 def read_fifo(problems: Problems, value: Any) -> NotifyFifo | None:

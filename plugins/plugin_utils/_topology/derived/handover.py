@@ -24,20 +24,14 @@ def handover(declared: Declaration) -> Handover:
         for address, port in service.offers()
     ]
     peers = {name: _peers(declared, name) for name in declared.directors}
-    return Handover(list(dict.fromkeys(offers)), peers, serving_directors(declared), stand_ins(declared))
+    servers = {server.name for server in declared.real_servers()}
+    serving = [name for name in declared.directors if name in servers]
+    return Handover(list(dict.fromkeys(offers)), peers, serving, _stand_ins(declared) if serving else {})
 
 
-def serving_directors(declared: Declaration) -> list[str]:
-    """Return the directors that are real servers too."""
-    servers = {server.name for service in declared.services for server in service.real_servers}
-    return [name for name in declared.directors if name in servers]
-
-
-def stand_ins(declared: Declaration) -> dict[str, str]:
-    """Return by VIP the address under which it passes the IPVS of a director that serves; empty without one."""
-    if not serving_directors(declared):
-        return {}
-    vips = dict.fromkeys(address for service in declared.services for address in service.addresses())
+def _stand_ins(declared: Declaration) -> dict[str, str]:
+    """Return by VIP the address under which it passes the IPVS of a director that serves."""
+    vips = dict.fromkeys(declared.service_addresses())
     return {vip: str(ipaddress.ip_address(_STAND_INS[family(vip)]) + number) for number, vip in enumerate(vips)}
 
 

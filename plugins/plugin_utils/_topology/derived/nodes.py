@@ -11,9 +11,10 @@ from typing import TypeVar
 
 from ..declared.declaration import Declaration
 from ..declared.protocols import NOT_HTTP
-from ..model import Check, Listener, NatReply, Node, TunnelEnd, VirtualService, family
+from ..model import Check, Listener, NatReply, Node, Topology, TunnelEnd, VirtualService, family
 from ..tiers import roles
 from .openings import Openings
+from .routers import sending_addresses
 from .services import Serving, servers_of
 
 # Checks that speak to a port over TCP, where a web server listens.
@@ -27,7 +28,7 @@ T = TypeVar("T")
 
 def all_nodes(
     declared: Declaration,
-    senders: dict[str, list[str]],
+    topology: Topology,
     services: list[tuple[VirtualService, list[str]]],
     opened: dict[str, Openings],
 ) -> dict[str, Node]:
@@ -38,15 +39,9 @@ def all_nodes(
             roles=roles(tiers[name], monitored=declared.monitored, applications=declared.applications_declared),
             address=address,
             management_address=declared.management_address(name),
-            addresses=senders[name],
-            local_vips=[],
-            listeners=[],
-            nat_replies=[],
-            tunnel_ends=[],
+            addresses=sending_addresses(declared, name, topology.virtual_routers, topology.bfd),
             openings=opened[name].all(),
             unstated=list(dict.fromkeys(opened[name].unstated)),
-            exports=[],
-            mounts=[],
         )
         for name, address in declared.addresses.items()
     }

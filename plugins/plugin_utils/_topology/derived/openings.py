@@ -7,12 +7,11 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from ..declared.carriers import bare
 from ..declared.declaration import Declaration
 from ..declared.protocols import FTP, FTP_DATA
-from ..model import CHECKED_OVER, FAMILIES, Bfd, Opening, SyncDaemon, VirtualRouter, VirtualService, family
+from ..model import CHECKED_OVER, FAMILIES, Bfd, Opening, SyncDaemon, Topology, VirtualRouter, VirtualService, family
 from ..tiers import exporters
-from .handover import stand_ins
+from .routers import sending_addresses
 from .services import Serving, servers_of
 
 BFD_PORT = 3784
@@ -65,26 +64,24 @@ OpenPorts = Callable[[dict[str, Openings], Declaration], None]
 
 def openings(
     declared: Declaration,
-    directors: Mapping[str, list[str]],
-    *,
-    routers: Sequence[VirtualRouter],
+    topology: Topology,
     services: Sequence[tuple[VirtualService, list[str]]],
-    bfd: Sequence[Bfd],
-    daemon: SyncDaemon,
     tiers: Sequence[OpenPorts],
 ) -> dict[str, Openings]:
     """Return by host what it must accept.
 
-    Directors come with the addresses they send from, services with those that their clients speak to.
+    Services come with the addresses that their clients speak to.
     What a director has balanced reaches another that serves under the stand-ins of these.
     """
+    routers, stand_ins = topology.virtual_routers, topology.handover.stand_ins
+    balancing = [router for router in routers if not router.own_hosts]
+    directors = {name: sending_addresses(declared, name, balancing, topology.bfd) for name in declared.directors}
     found = {name: Openings() for name in declared.addresses}
     holders = {address: name for name in declared.addresses for address in declared.addresses_of(name)}
     holders.update((address, name) for name, addresses in directors.items() for address in addresses)
-    stand_in = stand_ins(declared)
     _vrrp(found, routers)
-    _bfd(found, holders, bfd)
-    _sync(found, directors, daemon)
+    _bfd(found, holders, topology.bfd)
+    _sync(found, directors, topology.sync_daemon)
     for service, spoken_to in services:
         servers = list(servers_of(service))
         for offer, at in [(service, servers), *_ftp_data(service, servers)]:
@@ -92,7 +89,7 @@ def openings(
                 _balanced(found[name], offer, spoken_to, at)
             for server in at:
                 if server.name in found:
-                    sent = [stand_in[to] for to in spoken_to] if server.name in directors and stand_in else []
+                    sent = [stand_ins[to] for to in spoken_to] if server.name in directors and stand_ins else []
                     _served(found[server.name], offer, [*spoken_to, *sent], server)
                     _from_directors(found[server.name], offer, server, directors)
     for open_ports in tiers:
@@ -101,7 +98,7 @@ def openings(
         _caches(found, declared)
     if declared.monitored:
         _figures(found, declared)
-        _page(found, declared, routers)
+        _page(found, declared, balancing)
     return found
 
 
@@ -188,7 +185,7 @@ def _watching_from(declared: Declaration, version: str) -> Iterator[str]:
 
 def _page(found: dict[str, Openings], declared: Declaration, routers: Sequence[VirtualRouter]) -> None:
     """The monitor's page is for everyone, and on directors also at the VIPs."""
-    vips = [bare(vip) for router in routers if not router.own_hosts for vip in router.addresses]
+    vips = [vip.bare for router in routers for vip in router.addresses]
     for name in declared.monitors:
         addresses = [declared.management_address(name), *(vips if name in declared.directors else [])]
         for version in dict.fromkeys(map(family, addresses)):

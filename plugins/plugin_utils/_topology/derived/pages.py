@@ -11,21 +11,6 @@ from ..declared.checks import AUTO
 from ..model import Check, Page, PageServer, RealServer, VirtualService
 
 
-def name_pages(service: VirtualService) -> VirtualService:
-    """Let each URL whose digest is auto name its page."""
-    where = f"{service.name} port {service.port}" if service.port else service.name
-    checks = _named(where, service.checks)
-    return replace(
-        service,
-        check=checks[0],
-        checks=checks,
-        real_servers=[
-            replace(server, checks=_named(f"{where}, real server {server.name}", server.checks))
-            for server in service.real_servers
-        ],
-    )
-
-
 def pages(service: VirtualService) -> Iterator[Page]:
     """The pages that a service's URLs name."""
     yield from _pages(service, service.checks, [server for server in service.real_servers if not server.checks])
@@ -33,7 +18,11 @@ def pages(service: VirtualService) -> Iterator[Page]:
         yield from _pages(service, server.checks, [server])
 
 
-def _named(where: str, checks: Sequence[Check]) -> list[Check]:
+def name_pages(checks: Sequence[Check], service: str, port: int, server: str = "") -> list[Check]:
+    """Let each URL whose digest is auto name its page. The checks are the service's, or a server's own."""
+    where = f"{service} port {port}" if port else service
+    if server:
+        where += f", real server {server}"
     return [
         replace(
             check,

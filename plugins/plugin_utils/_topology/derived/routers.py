@@ -6,7 +6,6 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from ..declared.carriers import Carriers
 from ..declared.declaration import Declaration
 from ..declared.routers import DeclaredRouter
 from ..declared.tracking import DeclaredBfd, DeclaredTracking
@@ -29,16 +28,16 @@ from ..model import (
 DEFAULT_SYNC_GROUP = "ha_web"
 
 
-def virtual_router(declared: Declaration, carriers: Carriers, router: DeclaredRouter) -> VirtualRouter:
-    ranks = carriers.priorities(router)
-    vips = carriers.vips(router)
-    senders = {name: carriers.sender(router, name) for name in router.hosts}
+def virtual_router(declared: Declaration, router: DeclaredRouter) -> VirtualRouter:
+    ranks = declared.ranks(router)
+    vips = declared.vips(router)
+    senders = {name: declared.sender(router, name) for name in router.hosts}
     return VirtualRouter(
         **settings_of(router, RouterSettings),
         vips=[vip.address for vip in vips],
         priorities=ranks,
         failover_s=_failover_s(ranks, router),
-        family=carriers.family(router),
+        family=router.family,
         members={
             name: Member(
                 address=senders[name],
@@ -65,19 +64,12 @@ def _failover_s(ranks: dict[str, int], router: DeclaredRouter) -> float:
 
 def _tracking(declared: Declaration, wanted: DeclaredTracking) -> Tracking:
     """With weights stated, which otherwise are those of the definitions."""
-    return Tracking(
-        interfaces=_track(wanted, "interfaces", {}),
-        scripts=_track(wanted, "scripts", {script.name: script.weight for script in declared.scripts}),
-        processes=_track(wanted, "processes", {process.name: process.weight for process in declared.processes}),
-        files=_track(wanted, "files", {file.name: file.weight for file in declared.files}),
-        bfd=_track(wanted, "bfd", {session.name: session.weight for session in declared.bfd}),
-    )
-
-
-def _track(declared: DeclaredTracking, what: str, weights: dict[str, int]) -> list[Track]:
-    return [
-        Track(name, weights.get(name, 0) if weight is None else weight) for name, weight in declared.of.get(what, ())
-    ]
+    usual = {(what, one.name): one.weight for what, defined in declared.trackable().items() for one in defined}
+    found = {
+        what: [Track(name, usual.get((what, name), 0) if weight is None else weight) for name, weight in tracked]
+        for what, tracked in wanted.items()
+    }
+    return Tracking(**found)
 
 
 def sync_groups(declared: Declaration) -> list[SyncGroup]:
@@ -99,13 +91,7 @@ def sync_groups(declared: Declaration) -> list[SyncGroup]:
 def sync_daemon(declared: Declaration, routers: list[VirtualRouter], groups: list[SyncGroup]) -> SyncDaemon:
     """It follows the router all others stay with; where they part, every director both sends and receives."""
     together = len(routers) == 1 or any(set(group.routers) == {one.name for one in routers} for group in groups)
-    wanted = declared.sync_daemon
-    return SyncDaemon(
-        enabled=wanted.enabled,
-        id=routers[0].vrid if wanted.id is None else wanted.id,
-        interface=wanted.interface,
-        router=routers[0].name if together else "",
-    )
+    return replace(declared.sync_daemon, router=routers[0].name if together else "")
 
 
 def bfd_session(declared: Declaration, session: DeclaredBfd) -> Bfd:

@@ -9,13 +9,13 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from ....module_utils._track_paths import server_file
-from ..declared.carriers import Carriers
 from ..declared.checks import UNTIMED
 from ..declared.declaration import Declaration
 from ..declared.protocols import FTP, plain_check
 from ..declared.services import DeclaredRealServer, DeclaredService
 from ..model import (
     Check,
+    Endpoint,
     RealServer,
     ServerSettings,
     ServiceSettings,
@@ -25,36 +25,37 @@ from ..model import (
     VirtualService,
     settings_of,
 )
+from .pages import name_pages
 
 
 def virtual_service(
-    declared: Declaration, carriers: Carriers, service: DeclaredService, port: int, routers: list[VirtualRouter]
+    declared: Declaration, service: DeclaredService, port: int, routers: list[VirtualRouter]
 ) -> VirtualService:
     http = service.speaks_http(port)
     if service.default_check and not http:
         service = replace(service, checks=[plain_check(port)])
     reached = [(server.name, service.real_port(server, port)) for server in service.real_servers]
     checks = _over_tls(declared, _inherit_times(service.checks, service.checks[0]), reached, service.virtual_host)
-    first = checks[0]
+    checks = name_pages(checks, service.name, port)
     servers = [_real_server(declared, service, server, port) for server in service.real_servers]
     # A server is removed by whichever of its checks is first to notice.
     timed = [[check for check in server.checks or checks if check.type not in UNTIMED] for server in servers]
-    router = carriers.router(service)
+    router = declared.router_of(service)
     if len(declared.directors) > 1:
         heartbeat = _heartbeat(min(routers, key=lambda one: one.failover_s))
         servers = [replace(one, heartbeat=heartbeat) if one.name in declared.directors else one for one in servers]
-    gateways = carriers.gateways(service) if service.translated() else []
+    gateways = declared.gateways(service) if service.translated() else []
     return VirtualService(
         **settings_of(service, ServiceSettings),
         port=port,
         protocol="" if service.marked() else service.protocol,
         real_servers=servers,
-        check=first,
+        check=checks[0],
         checks=checks,
         ejection_s=_slowest([min((check.ejection_s for check in own), default=0.0) for own in timed]),
         ejection_refused_s=_slowest([min((check.ejection_refused_s for check in own), default=0.0) for own in timed]),
         ejection_content_s=_slowest([check.ejection_s for own in timed for check in own]),
-        endpoints=[declared_endpoint.endpoint for declared_endpoint in service.endpoints],
+        endpoints=[Endpoint(**settings_of(one, Endpoint)) for one in service.endpoints],
         router=router.name if router else "",
         nat_gateway=next(iter(gateways), ""),
         sorry_server=_sorry_server(declared, service, port),
@@ -103,16 +104,13 @@ def _slowest(bounds: list[float]) -> float:
 def _real_server(declared: Declaration, service: DeclaredService, server: DeclaredRealServer, port: int) -> RealServer:
     address = declared.server_address(service, server)
     real_port = service.real_port(server, port)
+    host = server.virtual_host or service.virtual_host
+    checks = _over_tls(declared, _inherit_times(server.checks, service.checks[0]), [(server.name, real_port)], host)
     return RealServer(
         **settings_of(server, ServerSettings),
         address=address,
         port=real_port,
-        checks=_over_tls(
-            declared,
-            _inherit_times(server.checks, service.checks[0]),
-            [(server.name, real_port)],
-            server.virtual_host or service.virtual_host,
-        ),
+        checks=name_pages(checks, service.name, port, server.name),
         track_file=server_file(service.name, server.name, address),
     )
 
@@ -121,14 +119,8 @@ def _sorry_server(declared: Declaration, service: DeclaredService, port: int) ->
     server = service.sorry_server
     if server is None:
         return None
-    return SorryServer(
-        name=server.name,
-        address=declared.server_address(service, server),
-        port=service.real_port(server, port),
-        forwarding=server.forwarding,
-        tunnel=server.tunnel,
-        inhibit=server.inhibit,
-    )
+    reached = replace(server, address=declared.server_address(service, server), port=service.real_port(server, port))
+    return SorryServer(**settings_of(reached, SorryServer))
 
 
 class Serving(NamedTuple):

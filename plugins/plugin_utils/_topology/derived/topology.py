@@ -7,40 +7,30 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ....module_utils._track_paths import STANDBY
-from ..declared.carriers import Carriers, bare
 from ..declared.declaration import Declaration
+from ..declared.services import DeclaredService
 from ..model import Bounds, Director, Monitor, Peer, Topology, endpoint
 from ..tiers import TIERS
 from .handover import handover
 from .nodes import all_nodes
 from .openings import OpenPorts, openings
-from .pages import name_pages, pages
+from .pages import pages
 from .remarks import notes, warnings
-from .routers import bfd_session, sending_addresses, sync_daemon, sync_groups, virtual_router
+from .routers import bfd_session, sync_daemon, sync_groups, virtual_router
 from .services import virtual_service
 from .summary import router_summary, summary
 
 
-def derive(declared: Declaration, carriers: Carriers, tiers: Sequence[OpenPorts]) -> Topology:
-    routers = [virtual_router(declared, carriers, router) for router in declared.routers]
+def derive(declared: Declaration, tiers: Sequence[OpenPorts]) -> Topology:
+    routers = [virtual_router(declared, router) for router in declared.routers]
     balancing = [router for router in routers if not router.own_hosts]
     groups = sync_groups(declared)
-    offers = [(service, port) for service in declared.services for port in service.ports]
-    services = [name_pages(virtual_service(declared, carriers, service, port, balancing)) for service, port in offers]
-    vips = {
-        router.name: [address for vip in router.addresses if (address := bare(vip)) not in declared.nat_gateways]
-        for router in routers
-    }
-    # The addresses of a service's clients' packets; those that a mark chooses come for its router's.
-    spoken_to = [
-        service.addresses() or vips.get(offered.router, []) for (service, _port), offered in zip(offers, services)
+    offered = [
+        (virtual_service(declared, service, port, balancing), _spoken_to(declared, service))
+        for service in declared.services
+        for port in service.ports
     ]
-    offered = list(zip(services, spoken_to))
-    bfd = [bfd_session(declared, session) for session in declared.bfd]
-    daemon = sync_daemon(declared, balancing, groups)
-    senders = {name: sending_addresses(declared, name, routers, bfd) for name in declared.addresses}
-    directors = {name: sending_addresses(declared, name, balancing, bfd) for name in declared.directors}
-    opened = openings(declared, directors, routers=routers, services=offered, bfd=bfd, daemon=daemon, tiers=tiers)
+    services = [service for service, _addresses in offered]
     cache_port = declared.eaccelerator_port
     watching = [declared.management_address(name) for name in declared.watchers()]
     bounds = Bounds(
@@ -48,9 +38,9 @@ def derive(declared: Declaration, carriers: Carriers, tiers: Sequence[OpenPorts]
         ejection_s=max(service.ejection_s for service in services),
         ejection_refused_s=max(service.ejection_refused_s for service in services),
     )
-    return Topology(
+    topology = Topology(
         directors=_directors(declared),
-        nodes=all_nodes(declared, senders, offered, opened),
+        nodes={},
         virtual_routers=routers,
         virtual_services=services,
         pages=[page for service in services for page in pages(service)],
@@ -59,9 +49,9 @@ def derive(declared: Declaration, carriers: Carriers, tiers: Sequence[OpenPorts]
         track_processes=declared.processes,
         track_files=declared.files,
         standby_file=STANDBY,
-        bfd=bfd,
+        bfd=[bfd_session(declared, session) for session in declared.bfd],
         notify_fifo=declared.fifo,
-        sync_daemon=daemon,
+        sync_daemon=sync_daemon(declared, balancing, groups),
         handover=handover(declared),
         lvs_timeouts=declared.lvs_timeouts,
         shares=[],
@@ -82,6 +72,17 @@ def derive(declared: Declaration, carriers: Carriers, tiers: Sequence[OpenPorts]
         tiers=list(TIERS.values()),
         groups=_groups(declared),
     )
+    # What a node must know follows from all the rest.
+    topology.nodes.update(all_nodes(declared, topology, offered, openings(declared, topology, offered, tiers)))
+    return topology
+
+
+def _spoken_to(declared: Declaration, service: DeclaredService) -> list[str]:
+    """The addresses of its clients' packets; those that a mark chooses come for its router's."""
+    router = declared.router_of(service)
+    if service.addresses() or router is None:
+        return service.addresses()
+    return [vip.bare for vip in declared.vips(router) if vip.bare not in declared.nat_gateways]
 
 
 def _directors(declared: Declaration) -> list[Director]:

@@ -4,11 +4,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from itertools import count
 from typing import TypeVar
 
+from ....module_utils._problems import Problem
 from ..declared.declaration import Declaration
+from ..declared.fields import names
 from ..model import family
 
 T = TypeVar("T")
@@ -20,6 +22,12 @@ def shared_values(pairs: Iterable[tuple[str, T]]) -> list[tuple[T, list[str]]]:
     for name, value in pairs:
         names_of.setdefault(value, []).append(name)
     return [(value, found) for value, found in names_of.items() if len(found) > 1]
+
+
+def same_names(kind: str, named: Iterable[tuple[str, str]]) -> Iterator[Problem]:
+    """Of items, each with its name. One without a name has its own error."""
+    for name, items in shared_values((item, name) for item, name in named if name):
+        yield Problem(names(items), f'have the same name "{name}".', f"Give each {kind} its own name.")
 
 
 def free_port(declared: Declaration, usual: int) -> int:

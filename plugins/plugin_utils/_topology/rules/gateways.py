@@ -7,7 +7,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ....module_utils._problems import Problem
-from ..declared.carriers import Carriers, bare
 from ..declared.declaration import Declaration
 from ..declared.fields import names
 from ..model import endpoint, family
@@ -16,7 +15,7 @@ from .findings import shared_values, spoken_family
 ITEM = "ha_web_nat_gateway"
 
 
-def gateways_are_carried(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def gateways_are_carried(declared: Declaration) -> Iterator[Problem]:
     """Beside the services, and not by the same address: real servers of DR and TUN hold those themselves."""
     holders = {address: service.item for service in declared.services for address in service.addresses()}
     for gateway in declared.nat_gateways:
@@ -32,13 +31,13 @@ def gateways_are_carried(declared: Declaration, carriers: Carriers) -> Iterator[
                 f"{gateway}, and no {spoken_family(gateway)} service has forwarding: nat.",
                 "Write forwarding: nat in a service, or remove it: only NAT's answers go through a director.",
             )
-        elif own := [one.item for one in declared.routers if one.own_hosts and gateway in map(bare, one.vips)]:
+        elif own := [one.item for one in declared.routers if one.own_hosts and gateway in one.listed()]:
             yield Problem(
                 ITEM,
                 f"{gateway} is a VIP of {own[0]}, which has hosts of its own.",
                 "Remove it from that router's vips: NAT's answers must go through a director.",
             )
-        elif carriers.carrier(gateway) is None:
+        elif declared.carrier(gateway) is None:
             yield Problem(
                 ITEM,
                 f"no virtual router carries {gateway}.",
@@ -47,17 +46,17 @@ def gateways_are_carried(declared: Declaration, carriers: Carriers) -> Iterator[
             )
 
 
-def gateways_stay_with_their_services(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def gateways_stay_with_their_services(declared: Declaration) -> Iterator[Problem]:
     for service in declared.services:
         carried = [
             gateway
             for gateway in declared.nat_gateways
-            if family(gateway) == service.family and carriers.carrier(gateway)
+            if family(gateway) == service.family and declared.carrier(gateway)
         ]
-        router = carriers.router(service)
+        router = declared.router_of(service)
         if not service.translated() or not carried or router is None:
             continue
-        found = carriers.gateways(service)
+        found = declared.gateways(service)
         if not found:
             yield Problem(
                 service.item,
@@ -72,12 +71,12 @@ def gateways_stay_with_their_services(declared: Declaration, carriers: Carriers)
             )
 
 
-def answers_have_one_gateway(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def answers_have_one_gateway(declared: Declaration) -> Iterator[Problem]:
     """A real server tells answers apart by its own address, protocol and port only."""
     gateways: dict[str, set[str]] = {}
     items: list[tuple[str, str]] = []
     for service in declared.services:
-        if service.forwarding != "nat" or len(found := carriers.gateways(service)) != 1:
+        if service.forwarding != "nat" or len(found := declared.gateways(service)) != 1:
             continue
         for server in service.real_servers:
             address = server.address or declared.address(server.name, service.family)

@@ -9,14 +9,13 @@ import re
 from collections.abc import Iterator
 
 from ....module_utils._problems import Problem
-from ..declared.carriers import Carriers, bare
 from ..declared.declaration import Declaration
 from ..declared.fields import names
 from ..declared.networks import Networks
 from .findings import free_port, shared_values
 
 
-def both_groups_have_hosts(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def both_groups_have_hosts(declared: Declaration) -> Iterator[Problem]:
     """Web servers may be elsewhere, where each service names its own."""
     unserved = [service.name for service in declared.services if service.default_servers]
     for group, missing, role, called in (
@@ -37,7 +36,7 @@ def both_groups_have_hosts(declared: Declaration, carriers: Carriers) -> Iterato
             yield Problem(f"group {group}", "missing or empty.", remedy)
 
 
-def directors_serve_by_direct_routing(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def directors_serve_by_direct_routing(declared: Declaration) -> Iterator[Problem]:
     """What one has balanced, the other must tell from what clients send."""
     for service in declared.services:
         both = [server.name for server in service.real_servers if server.name in declared.directors]
@@ -50,7 +49,7 @@ def directors_serve_by_direct_routing(declared: Declaration, carriers: Carriers)
             )
 
 
-def direct_routing_crosses_no_router(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def direct_routing_crosses_no_router(declared: Declaration) -> Iterator[Problem]:
     networks = Networks(declared)
     if routed := networks.routed(surely=True):
         yield Problem(
@@ -61,7 +60,7 @@ def direct_routing_crosses_no_router(declared: Declaration, carriers: Carriers) 
         )
 
 
-def retired_hosts_take_no_part(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def retired_hosts_take_no_part(declared: Declaration) -> Iterator[Problem]:
     for name in declared.retired:
         groups = [group for group, hosts in (("directors", declared.directors), ("web", declared.web)) if name in hosts]
         services = [one.name for one in declared.services if name in one.hosts()]
@@ -86,7 +85,7 @@ def retired_hosts_take_no_part(declared: Declaration, carriers: Carriers) -> Ite
             )
 
 
-def node_addresses_differ(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def node_addresses_differ(declared: Declaration) -> Iterator[Problem]:
     held = ((name, address) for name in declared.addresses for address in declared.addresses_of(name))
     local = [name for name, address in declared.addresses.items() if ipaddress.ip_address(address).is_loopback]
     if 0 < len(local) < len(declared.addresses):
@@ -99,12 +98,12 @@ def node_addresses_differ(declared: Declaration, carriers: Carriers) -> Iterator
         yield Problem(names(holders), f"have the same address {address}.", remedy)
 
 
-def vip_is_no_node_address(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def vip_is_no_node_address(declared: Declaration) -> Iterator[Problem]:
     holder = {address: name for name in declared.addresses for address in declared.addresses_of(name)}
     holder.update((address, name) for router in declared.routers for name, address in router.addresses.items())
     for item, address in [
         *((service.item, address) for service in declared.services for address in service.addresses()),
-        *((router.item, bare(vip)) for router in declared.routers for vip in router.vips),
+        *((router.item, vip.bare) for router in declared.routers for vip in router.vips),
     ]:
         where = "ha_web_nat_gateway" if address in declared.nat_gateways else item
         parsed = ipaddress.ip_address(address)
@@ -120,7 +119,7 @@ def vip_is_no_node_address(declared: Declaration, carriers: Carriers) -> Iterato
             )
 
 
-def control_page_has_a_port_of_its_own(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def control_page_has_a_port_of_its_own(declared: Declaration) -> Iterator[Problem]:
     port = declared.eaccelerator_port
     for service in declared.services:
         if port and port in service.ports:

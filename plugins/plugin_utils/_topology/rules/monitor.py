@@ -7,7 +7,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ....module_utils._problems import Problem
-from ..declared.carriers import Carriers, bare
 from ..declared.declaration import DEFAULT_MONITOR_PORT, Declaration
 from ..declared.fields import names
 from ..tiers import TIERS, exporters
@@ -16,13 +15,12 @@ from .findings import free_port, shared_values
 _EXPORTERS = {port: f"the {name} exporter" for name, port in exporters(TIERS).items()}
 
 
-def management_addresses_differ(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
-    held = [(name, address) for name, address in declared.management.items() if address]
+def management_addresses_differ(declared: Declaration) -> Iterator[Problem]:
+    held = declared.management.items()
     remedy = "Give each host its own ha_web_management_address."
     for address, holders in shared_values(held):
         yield Problem(names(holders), f"have the same ha_web_management_address {address}.", remedy)
-    vips = {address for service in declared.services for address in service.addresses()}
-    vips |= {bare(vip) for router in declared.routers for vip in router.vips}
+    vips = {*declared.service_addresses(), *(vip.bare for router in declared.routers for vip in router.vips)}
     for name, address in held:
         others = [other for other in declared.addresses if other != name and address in declared.addresses_of(other)]
         if others:
@@ -35,7 +33,7 @@ def management_addresses_differ(declared: Declaration, carriers: Carriers) -> It
             )
 
 
-def monitor_has_a_port_of_its_own(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def monitor_has_a_port_of_its_own(declared: Declaration) -> Iterator[Problem]:
     if not declared.monitored:
         return
     port, item = declared.monitor_port, "ha_web_monitor_port"
@@ -49,7 +47,7 @@ def monitor_has_a_port_of_its_own(declared: Declaration, carriers: Carriers) -> 
             yield Problem(item, f"{port} is a port of {service.item}, on the VIPs too.", remedy)
 
 
-def exporters_have_ports_of_their_own(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def exporters_have_ports_of_their_own(declared: Declaration) -> Iterator[Problem]:
     """On web servers, where a service or the control page may listen at every address."""
     if not declared.monitored:
         return

@@ -4,23 +4,29 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 from itertools import product
 
 from ....module_utils._problems import Problem
-from ..declared.carriers import Carriers, bare
 from ..declared.declaration import Declaration
 from ..declared.fields import names
 from ..declared.routers import DeclaredRouter, DeclaredSyncGroup
-from ..declared.tracking import DeclaredTracking
 from ..model import family
-from .findings import give_address, shared_values, spoken, spoken_family
+from .findings import give_address, same_names, shared_values, spoken, spoken_family
+
+_DEFINED_IN = {
+    "scripts": "ha_web_scripts",
+    "processes": "ha_web_track_processes",
+    "files": "ha_web_track_files",
+    "bfd": "ha_web_bfd",
+}
 
 
-def priorities_differ(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def priorities_differ(declared: Declaration) -> Iterator[Problem]:
     """The group's order gives them, unless a router has its own; those are reported where they stand."""
     by_order = [router for router in declared.director_routers if not router.priorities and not router.master]
-    vips = ", ".join(bare(vip) for router in by_order for vip in carriers.vips(router))
+    vips = ", ".join(vip.bare for router in by_order for vip in declared.vips(router))
     if by_order or not declared.director_routers:
         for priority, found in shared_values(declared.priorities.items()):
             yield Problem(
@@ -37,12 +43,11 @@ def priorities_differ(declared: Declaration, carriers: Carriers) -> Iterator[Pro
             )
 
 
-def router_names_differ(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
-    for name, items in shared_values((router.item, router.name) for router in declared.routers if router.name):
-        yield Problem(names(items), f'have the same name "{name}".', "Give each router its own name.")
+def router_names_differ(declared: Declaration) -> Iterator[Problem]:
+    yield from same_names("router", ((router.item, router.name) for router in declared.routers))
 
 
-def services_have_a_router(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def services_have_a_router(declared: Declaration) -> Iterator[Problem]:
     known = [*(router.name for router in declared.routers), *declared.unread_routers]
     if (
         not declared.director_routers
@@ -63,8 +68,8 @@ def services_have_a_router(declared: Declaration, carriers: Carriers) -> Iterato
                 f"router {service.router} is not declared.",
                 "Declare it in ha_web_virtual_routers, or correct its name.",
             )
-        elif (service.addresses() or service.marked()) and carriers.router(service) is None:
-            same = [router.name for router in declared.director_routers if carriers.family(router) == service.family]
+        elif (service.addresses() or service.marked()) and declared.router_of(service) is None:
+            same = [router.name for router in declared.director_routers if router.family == service.family]
             short = service.item == "ha_web_vip"
             remedy = "List it in the vips of one." if short else "Name one with router: ..."
             reason = f"{names(same)} could carry it" if same else f"no router is {spoken(service.family)}"
@@ -75,12 +80,12 @@ def services_have_a_router(declared: Declaration, carriers: Carriers) -> Iterato
             )
 
 
-def own_hosts_balance_nothing(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def own_hosts_balance_nothing(declared: Declaration) -> Iterator[Problem]:
     """IPVS and BFD sessions are the directors'."""
     for router in declared.routers:
         if not router.own_hosts:
             continue
-        vips = set(map(bare, router.vips))
+        vips = set(router.listed())
         services = [one for one in declared.services if one.router == router.name or vips & set(one.addresses())]
         for service in services:
             yield Problem(
@@ -92,7 +97,7 @@ def own_hosts_balance_nothing(declared: Declaration, carriers: Carriers) -> Iter
             yield Problem(router.item, "has hosts of its own, and no address.", "Give it vips: [...].")
         groups = [(group.item, group.track) for group in declared.sync_groups if router.name in group.routers]
         for item, track in [(router.item, router.track), *groups]:
-            if track.named("bfd"):
+            if track["bfd"]:
                 yield Problem(
                     item,
                     f"track_bfd, and {router.name} has hosts of its own.",
@@ -104,36 +109,34 @@ def _member(router: DeclaredRouter) -> str:
     return "host" if router.own_hosts else "director"
 
 
-def routers_carry_addresses(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def routers_carry_addresses(declared: Declaration) -> Iterator[Problem]:
     """A service without an address or a router has its own error, and may be meant for the empty one."""
     all_carried = declared.services and all(
-        carriers.router(service) and (service.addresses() or service.marked()) for service in declared.services
+        declared.router_of(service) and (service.addresses() or service.marked()) for service in declared.services
     )
     for router in declared.routers:
-        vips = carriers.vips(router)
+        vips = declared.vips(router)
         if not vips and router.item != "ha_web_vip" and all_carried and not router.own_hosts:
             yield Problem(
                 router.item, "carries no address.", "Name it in a service (router: ...), or give it vips: [...]."
             )
-        wanted = carriers.family(router)
         for vip in vips:
-            if family(bare(vip)) != wanted:
+            if family(vip.bare) != router.family:
                 yield Problem(
                     router.item,
-                    f"is {spoken(wanted)}, and carries {bare(vip)}, which is {spoken_family(bare(vip))}.",
+                    f"is {spoken(router.family)}, and carries {vip.bare}, which is {spoken_family(vip.bare)}.",
                     "Give each family a router of its own, and join them in ha_web_sync_groups.",
                 )
 
 
-def addresses_have_one_router(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def addresses_have_one_router(declared: Declaration) -> Iterator[Problem]:
     # A service's address on a router with hosts of its own has its own error.
-    balanced = {address for service in declared.services for address in service.addresses()}
-    balanced.update(declared.nat_gateways)
+    balanced = {*declared.service_addresses(), *declared.nat_gateways}
     carried = (
-        (router.item, bare(vip))
+        (router.item, vip.bare)
         for router in declared.routers
-        for vip in carriers.vips(router)
-        if not (router.own_hosts and bare(vip) in balanced)
+        for vip in declared.vips(router)
+        if not (router.own_hosts and vip.bare in balanced)
     )
     for address, items in shared_values(carried):
         yield Problem(
@@ -141,7 +144,7 @@ def addresses_have_one_router(declared: Declaration, carriers: Carriers) -> Iter
         )
 
 
-def vrids_are_unique(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def vrids_are_unique(declared: Declaration) -> Iterator[Problem]:
     """On one interface, within a family. Interfaces that are not named are the same one."""
     for place, router in enumerate(declared.routers):
         for other in declared.routers[place + 1 :]:
@@ -149,7 +152,7 @@ def vrids_are_unique(declared: Declaration, carriers: Carriers) -> Iterator[Prob
             # Routers on different hosts may share a network as well.
             pairs = zip(both, both) if both else product(router.hosts, other.hosts)
             shared = any(router.interfaces.get(ours) == other.interfaces.get(theirs) for ours, theirs in pairs)
-            if router.vrid == other.vrid and shared and carriers.family(router) == carriers.family(other):
+            if router.vrid == other.vrid and shared and router.family == other.family:
                 yield Problem(
                     f"{router.item} and {other.item}",
                     f"have the same vrid {router.vrid} on the same interface.",
@@ -157,13 +160,13 @@ def vrids_are_unique(declared: Declaration, carriers: Carriers) -> Iterator[Prob
                 )
 
 
-def versions_fit(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def versions_fit(declared: Declaration) -> Iterator[Problem]:
     for router in declared.routers:
-        if router.version == 2 and carriers.family(router) == "ipv6":
+        if router.version == 2 and router.family == "ipv6":
             yield Problem(router.item, "VRRP version 2 does not support IPv6.", "Remove version: 3 is the default.")
 
 
-def preemption_is_decided_once(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def preemption_is_decided_once(declared: Declaration) -> Iterator[Problem]:
     for router in declared.routers:
         if router.preempt is False and router.preempt_delay is not None:
             yield Problem(
@@ -171,36 +174,34 @@ def preemption_is_decided_once(declared: Declaration, carriers: Carriers) -> Ite
             )
 
 
-def senders_fit_the_router(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def senders_fit_the_router(declared: Declaration) -> Iterator[Problem]:
     """Directors without an address of a service's family are reported with the service."""
     for router in declared.routers:
-        wanted = carriers.family(router)
         for name, address in router.addresses.items():
-            if family(address) != wanted:
+            if family(address) != router.family:
                 yield Problem(
                     router.item,
-                    f"is {spoken(wanted)}, and address {address} of {name} is {spoken_family(address)}.",
-                    f"Write an {spoken(wanted)} address.",
+                    f"is {spoken(router.family)}, and address {address} of {name} is {spoken_family(address)}.",
+                    f"Write an {spoken(router.family)} address.",
                 )
         for address, found in shared_values(router.addresses.items()):
             yield Problem(
                 f"{router.item}, addresses", f"{names(found)} have the same address {address}.", "Give each its own."
             )
-        if any(carriers.router(service) is router for service in declared.services):
+        if any(declared.router_of(service) is router for service in declared.services):
             continue
         for name in router.hosts:
-            if name in declared.addresses and not carriers.sender(router, name):
+            if name in declared.addresses and not declared.sender(router, name):
                 yield Problem(
                     router.item,
-                    f"is {spoken(wanted)}, {_member(router)} {name} ({declared.addresses[name]}) is not.",
-                    f"{give_address(name, wanted)}, or the router addresses.",
+                    f"is {spoken(router.family)}, {_member(router)} {name} ({declared.addresses[name]}) is not.",
+                    f"{give_address(name, router.family)}, or the router addresses.",
                 )
 
 
-def sync_groups_fit(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
-    by_name = {router.name: router for router in declared.routers}
-    for name, items in shared_values((group.item, group.name) for group in declared.sync_groups if group.name):
-        yield Problem(names(items), f'have the same name "{name}".', "Give each group its own name.")
+def sync_groups_fit(declared: Declaration) -> Iterator[Problem]:
+    by_name = declared.routers_by_name()
+    yield from same_names("group", ((group.item, group.name) for group in declared.sync_groups))
     for group in declared.sync_groups:
         distinct = list(dict.fromkeys(group.routers))
         for name in distinct:
@@ -210,13 +211,13 @@ def sync_groups_fit(declared: Declaration, carriers: Carriers) -> Iterator[Probl
             yield Problem(
                 group.item, f"has {'one router' if distinct else 'no routers'}.", "Name at least two, or remove it."
             )
-        yield from _members_agree(group, [by_name[name] for name in distinct if name in by_name], carriers)
+        yield from _members_agree(declared, group, [by_name[name] for name in distinct if name in by_name])
     memberships = ((group.item, name) for group in declared.sync_groups for name in dict.fromkeys(group.routers))
     for name, items in shared_values(memberships):
         yield Problem(names(items), f"both hold router {name}.", "Keep it in one of them.")
 
 
-def _members_agree(group: DeclaredSyncGroup, members: list[DeclaredRouter], carriers: Carriers) -> Iterator[Problem]:
+def _members_agree(declared: Declaration, group: DeclaredSyncGroup, members: list[DeclaredRouter]) -> Iterator[Problem]:
     if len({(router.own_hosts, frozenset(router.hosts)) for router in members}) > 1:
         yield Problem(
             group.item,
@@ -224,10 +225,7 @@ def _members_agree(group: DeclaredSyncGroup, members: list[DeclaredRouter], carr
             "Give all of them the same hosts, or none the key hosts, or take them apart.",
         )
         return
-    orders = {
-        tuple(sorted(ranks, key=lambda name: -ranks[name]))
-        for ranks in (carriers.priorities(router) for router in members)
-    }
+    orders = {tuple(sorted(ranks, key=lambda name: -ranks[name])) for ranks in map(declared.ranks, members)}
     if len(orders) > 1:
         yield Problem(
             group.item,
@@ -235,13 +233,13 @@ def _members_agree(group: DeclaredSyncGroup, members: list[DeclaredRouter], carr
             "Give them the same order of priorities, or take them apart: the election would never end.",
         )
     own = {interface for router in members for interface in router.interfaces.values() if interface}
-    for name in group.track.named("interfaces"):
+    for name, _weight in group.track["interfaces"]:
         if name in own:
             yield Problem(
                 group.item, f"tracks {name}, which its routers run on.", "Remove it: a router always tracks its own."
             )
     for router in members:
-        if any(router.track.of.values()):
+        if any(router.track.values()):
             yield Problem(
                 router.item,
                 f"tracks something by itself, and is in the group {group.name}.",
@@ -249,25 +247,26 @@ def _members_agree(group: DeclaredSyncGroup, members: list[DeclaredRouter], carr
             )
 
 
-def definitions_differ(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
-    for variable, found in _definitions(declared).items():
-        for name in dict.fromkeys(found):
-            if name and found.count(name) > 1:
-                yield Problem(variable, f'"{name}" is declared {found.count(name)} times.', "Give each its own name.")
+def definitions_differ(declared: Declaration) -> Iterator[Problem]:
+    for what, defined in declared.trackable().items():
+        for name, count in Counter(one.name for one in defined).items():
+            if name and count > 1:
+                yield Problem(_DEFINED_IN[what], f'"{name}" is declared {count} times.', "Give each its own name.")
 
 
-def tracked_things_exist(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
-    known = dict(zip(("scripts", "processes", "files", "bfd"), _definitions(declared).items()))
-    trackers: list[tuple[str, DeclaredTracking]] = [(router.item, router.track) for router in declared.routers]
+def tracked_things_exist(declared: Declaration) -> Iterator[Problem]:
+    trackers = [(router.item, router.track) for router in declared.routers]
     trackers += [(group.item, group.track) for group in declared.sync_groups]
     for item, tracking in trackers:
-        for what, (variable, found) in known.items():
-            for name in tracking.named(what):
-                if name not in found:
-                    yield Problem(item, f"{name} is not in {variable}.", "Declare it there, or correct its name.")
+        for what, defined in declared.trackable().items():
+            for name, _weight in tracking[what]:
+                if all(one.name != name for one in defined):
+                    yield Problem(
+                        item, f"{name} is not in {_DEFINED_IN[what]}.", "Declare it there, or correct its name."
+                    )
 
 
-def bfd_has_a_source(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def bfd_has_a_source(declared: Declaration) -> Iterator[Problem]:
     for session in declared.bfd:
         for name, neighbor in session.neighbors.items():
             source = session.sources.get(name)
@@ -289,12 +288,3 @@ def bfd_has_a_source(declared: Declaration, carriers: Carriers) -> Iterator[Prob
                     f"{neighbor} is {name} itself.",
                     "Write the neighbor of each director: {lvs1: lvs2, lvs2: lvs1}.",
                 )
-
-
-def _definitions(declared: Declaration) -> dict[str, list[str]]:
-    return {
-        "ha_web_scripts": [script.name for script in declared.scripts],
-        "ha_web_track_processes": [process.name for process in declared.processes],
-        "ha_web_track_files": [file.name for file in declared.files],
-        "ha_web_bfd": [session.name for session in declared.bfd],
-    }

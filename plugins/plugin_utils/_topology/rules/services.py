@@ -4,28 +4,27 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 
 from ....module_utils._problems import Problem
 from ..._suggestions import meant
-from ..declared.carriers import Carriers
 from ..declared.declaration import Declaration
 from ..declared.fields import names
 from ..declared.protocols import HTTPS
-from ..declared.services import DeclaredRealServer, DeclaredService
+from ..declared.services import DeclaredService
 from ..model import CHECKED_OVER, Check, endpoint, family
-from .findings import give_address, shared_values, spoken, spoken_family
+from .findings import give_address, same_names, shared_values, spoken, spoken_family
 
 # A name server answers on the same port over both.
 _EITHER = ("dns",)
 
 
-def service_names_differ(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
-    for name, items in shared_values((service.item, service.name) for service in declared.services if service.name):
-        yield Problem(names(items), f'have the same name "{name}".', "Give each service its own name.")
+def service_names_differ(declared: Declaration) -> Iterator[Problem]:
+    yield from same_names("service", ((service.item, service.name) for service in declared.services))
 
 
-def endpoints_differ(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def endpoints_differ(declared: Declaration) -> Iterator[Problem]:
     claims = [
         (service.item, f"{endpoint(address, port)}/{service.protocol}")
         for service in declared.services
@@ -34,7 +33,7 @@ def endpoints_differ(declared: Declaration, carriers: Carriers) -> Iterator[Prob
     marks = [
         (service.item, f"mark {mark} of {spoken(service.family)}")
         for service in declared.services
-        for mark in filter(None, [service.fwmark, *(one.endpoint.fwmark for one in service.endpoints)])
+        for mark in filter(None, [service.fwmark, *(one.fwmark for one in service.endpoints)])
     ]
     for claimed, items in shared_values([*claims, *marks]):
         yield Problem(
@@ -44,9 +43,9 @@ def endpoints_differ(declared: Declaration, carriers: Carriers) -> Iterator[Prob
         )
 
 
-def groups_hold_what_belongs_together(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def groups_hold_what_belongs_together(declared: Declaration) -> Iterator[Problem]:
     for service in declared.services:
-        marks = [one for one in service.endpoints if one.endpoint.fwmark]
+        marks = [one for one in service.endpoints if one.fwmark]
         addressed = [one for one in service.endpoints if one.addresses]
         if marks and addressed:
             yield Problem(
@@ -61,7 +60,7 @@ def groups_hold_what_belongs_together(declared: Declaration, carriers: Carriers)
                 "endpoints has addresses of both families.",
                 "Make a service of each family, with real servers of that family.",
             )
-        ports = list(dict.fromkeys(one.endpoint.port for one in addressed))
+        ports = list(dict.fromkeys(one.port for one in addressed))
         if len(ports) > 1:
             yield Problem(
                 service.item,
@@ -70,7 +69,7 @@ def groups_hold_what_belongs_together(declared: Declaration, carriers: Carriers)
             )
 
 
-def every_port_needs_persistence(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def every_port_needs_persistence(declared: Declaration) -> Iterator[Problem]:
     for service in declared.services:
         if 0 in service.ports and not service.marked() and not service.persistence_timeout:
             yield Problem(
@@ -80,7 +79,7 @@ def every_port_needs_persistence(declared: Declaration, carriers: Carriers) -> I
             )
 
 
-def persistence_is_whole(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def persistence_is_whole(declared: Declaration) -> Iterator[Problem]:
     for service in declared.services:
         mask = service.persistence_netmask
         if not service.persistence_timeout:
@@ -106,7 +105,7 @@ def persistence_is_whole(declared: Declaration, carriers: Carriers) -> Iterator[
             )
 
 
-def scheduler_flags_are_the_schedulers(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def scheduler_flags_are_the_schedulers(declared: Declaration) -> Iterator[Problem]:
     for service in declared.services:
         for flag in service.scheduler_flags:
             if flag[:2] in ("sh", "mh") and flag[:2] != service.scheduler:
@@ -117,7 +116,7 @@ def scheduler_flags_are_the_schedulers(declared: Declaration, carriers: Carriers
                 )
 
 
-def one_packet_needs_udp(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def one_packet_needs_udp(declared: Declaration) -> Iterator[Problem]:
     for service in declared.services:
         if service.one_packet and (service.marked() or service.protocol != "udp"):
             protocol = "a firewall mark" if service.marked() else f"protocol {service.protocol}"
@@ -126,7 +125,7 @@ def one_packet_needs_udp(declared: Declaration, carriers: Carriers) -> Iterator[
             )
 
 
-def quorum_can_be_met(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def quorum_can_be_met(declared: Declaration) -> Iterator[Problem]:
     for service in declared.services:
         total = sum(server.weight for server in service.real_servers)
         if service.real_servers and service.quorum > max(1, total):
@@ -143,12 +142,10 @@ def quorum_can_be_met(declared: Declaration, carriers: Carriers) -> Iterator[Pro
             )
 
 
-def real_servers_are_known_once(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def real_servers_are_known_once(declared: Declaration) -> Iterator[Problem]:
     hosts = set(declared.hosts)
     for service in declared.services:
-        seen: dict[str, int] = {}
-        for server in service.real_servers:
-            seen[server.name] = seen.get(server.name, 0) + 1
+        seen = Counter(server.name for server in service.real_servers)
         for server in service.real_servers:
             count = seen.pop(server.name, 0)
             if count and not server.address and server.name not in hosts:
@@ -185,7 +182,7 @@ def _stranger(declared: Declaration, item: str, kind: str, name: str) -> Problem
     return Problem(item, f"{kind}{name} is not in the inventory.", f"{remedy} Others are written {{address: ...}}.")
 
 
-def sorry_server_is_apart(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def sorry_server_is_apart(declared: Declaration) -> Iterator[Problem]:
     hosts = set(declared.hosts)
     for service in declared.services:
         sorry = service.sorry_server
@@ -203,7 +200,7 @@ def sorry_server_is_apart(declared: Declaration, carriers: Carriers) -> Iterator
                 )
 
 
-def ports_fit_the_forwarding(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def ports_fit_the_forwarding(declared: Declaration) -> Iterator[Problem]:
     """DR and TUN hand over the packet as it is: keepalived would silently use the service's port."""
     for service in declared.services:
         if service.marked():
@@ -254,9 +251,9 @@ def _no_port_of_its_own(service: DeclaredService, which: str, what: str) -> Prob
     )
 
 
-def address_families_agree(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def address_families_agree(declared: Declaration) -> Iterator[Problem]:
     for service in declared.services:
-        router = carriers.router(service)
+        router = declared.router_of(service)
         addresses = service.addresses()
         if addresses:
             subject = f"address {addresses[0]} is {spoken_family(addresses[0])}"
@@ -264,8 +261,7 @@ def address_families_agree(declared: Declaration, carriers: Carriers) -> Iterato
             subject = f"it is {spoken(service.family)}"
         else:
             continue
-        servers = [*service.real_servers] if service.forwarding != "tun" else []
-        stated = [(server.name, server.address) for server in servers]
+        stated = [(server.name, server.address) for server in service.real_servers if service.forwarding != "tun"]
         sorry = service.sorry_server
         if sorry and sorry.forwarding != "tun":
             stated.append((sorry.name, sorry.address))
@@ -284,8 +280,8 @@ def address_families_agree(declared: Declaration, carriers: Carriers) -> Iterato
                 )
 
 
-def thresholds_are_in_order(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
-    for _service, server in _real_servers(declared):
+def thresholds_are_in_order(declared: Declaration) -> Iterator[Problem]:
+    for server in declared.real_servers():
         if server.lower_threshold and server.lower_threshold > server.upper_threshold:
             yield Problem(
                 server.item,
@@ -294,7 +290,7 @@ def thresholds_are_in_order(declared: Declaration, carriers: Carriers) -> Iterat
             )
 
 
-def checks_know_their_port(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def checks_know_their_port(declared: Declaration) -> Iterator[Problem]:
     for item, service, check in _checks(declared):
         over = CHECKED_OVER.get(check.type)
         if over is None or check.port:
@@ -319,7 +315,7 @@ def checks_know_their_port(declared: Declaration, carriers: Carriers) -> Iterato
             )
 
 
-def https_is_spoken(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def https_is_spoken(declared: Declaration) -> Iterator[Problem]:
     """Else browsers meet plain HTTP there. Whoever writes a check has said what the servers speak."""
     for service in declared.services:
         if not service.default_check or not service.speaks_http(HTTPS):
@@ -341,7 +337,7 @@ def https_is_spoken(declared: Declaration, carriers: Carriers) -> Iterator[Probl
             )
 
 
-def checks_name_what_exists(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def checks_name_what_exists(declared: Declaration) -> Iterator[Problem]:
     files = [file.name for file in declared.files]
     sessions = [session.name for session in declared.bfd]
     for item, _service, check in _checks(declared):
@@ -353,22 +349,16 @@ def checks_name_what_exists(declared: Declaration, carriers: Carriers) -> Iterat
                 yield Problem(item, f"{kind} {name} is not declared.", f"Declare it in {variable}.")
 
 
-def server_name_indication_has_a_name(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
-    hosts = {server.item: server.virtual_host for _service, server in _real_servers(declared)}
+def server_name_indication_has_a_name(declared: Declaration) -> Iterator[Problem]:
+    hosts = {server.item: server.virtual_host for server in declared.real_servers()}
     for item, service, check in _checks(declared):
         named = check.virtual_host or hosts.get(item) or service.virtual_host
         if check.sni and not named and not all(url.virtual_host for url in check.urls):
             yield Problem(item, "sni without a name to indicate.", "Set virtual_host.")
 
 
-def _real_servers(declared: Declaration) -> Iterator[tuple[DeclaredService, DeclaredRealServer]]:
-    for service in declared.services:
-        for server in service.real_servers:
-            yield service, server
-
-
 def _checks(declared: Declaration) -> Iterator[tuple[str, DeclaredService, Check]]:
-    """Every check where it is declared: of a service, unless all real servers have their own, or of one of them."""
+    """Every check where it is declared: of a service, or of one of its real servers."""
     for service in declared.services:
         for check in service.checks:
             yield service.item, service, check

@@ -13,16 +13,15 @@ from inspect import isfunction
 from types import ModuleType
 
 from ....module_utils._problems import Problem
-from ..declared.carriers import Carriers
 from ..declared.declaration import Declaration
 from . import gateways, hosts, monitor, routers, services
 
 
-def validate(declared: Declaration, carriers: Carriers, tiers: Sequence[ModuleType]) -> list[Problem]:
+def validate(declared: Declaration, tiers: Sequence[ModuleType]) -> list[Problem]:
     return [
         problem
         for file in (hosts, routers, services, gateways, *tiers, monitor)
         for name, rule in vars(file).items()
         if isfunction(rule) and rule.__module__ == file.__name__ and not name.startswith("_")
-        for problem in rule(declared, carriers)
+        for problem in rule(declared)
     ]

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -92,9 +92,9 @@ class DeclaredShare:
     anongid: int
     export_options: list[str]
     mount_options: list[str]
-    type: str = "nfs"
-    external: tuple[str, ...] = ()
-    user: str = ""
+    type: str
+    external: tuple[str, ...]
+    user: str
 
     @property
     def version3(self) -> bool:
@@ -106,37 +106,35 @@ def read_root(problems: Problems, value: Any) -> str:
     return entry.match("path", PATH, "an absolute path", ABSOLUTE, DEFAULT_ROOT)
 
 
-def read_shares(problems: Problems, value: Any, root: str, storage: Sequence[str], hosts: Hosts) -> list[DeclaredShare]:
+def read_shares(
+    problems: Problems, value: Any, root: str, storage: Sequence[str], hosts: Hosts
+) -> Iterator[DeclaredShare]:
     """Where nobody says anything and a storage host exists, there is one share."""
     if value is None and storage:
         value = [{"name": DEFAULT_SHARE}]
-    found = []
     for name, entry in entries(problems, "ha_web_shares", value, SHARE_KEYS, "{name: shared}"):
         kind = entry.choice("type", TYPES, "nfs")
         external = _external(entry, kind, storage)
-        found.append(
-            DeclaredShare(
-                item=entry.item,
-                name=name,
-                server=", ".join(external) or str(entry.get("server", next(iter(storage), ""))),
-                path=_their_path(entry, kind) if external else _path(entry, "path", f"{root}/{name}"),
-                mount=_path(entry, "mount", f"{MOUNTS}/{name}"),
-                clients=_clients(entry, hosts),
-                read_only=entry.boolean("read_only", False),
-                owner=entry.match("owner", ACCOUNT, "a user", CORRECT, "www-data"),
-                group=entry.match("group", ACCOUNT, "a group", CORRECT, "www-data"),
-                mode=_mode(entry),
-                squash=entry.choice("squash", SQUASHES, "root"),
-                anonuid=entry.integer("anonuid", IDS, 65534),
-                anongid=entry.integer("anongid", IDS, 65534),
-                export_options=_options(entry, "export_options", _EXPORT_TAKEN),
-                mount_options=_options(entry, "mount_options", _MOUNT_TAKEN | ({} if external else _VERSION_TAKEN)),
-                type=kind,
-                external=external,
-                user=_user(entry, kind),
-            )
+        yield DeclaredShare(
+            item=entry.item,
+            name=name,
+            server=", ".join(external) or str(entry.get("server", next(iter(storage), ""))),
+            path=_their_path(entry, kind) if external else _path(entry, "path", f"{root}/{name}"),
+            mount=_path(entry, "mount", f"{MOUNTS}/{name}"),
+            clients=_clients(entry, hosts),
+            read_only=entry.boolean("read_only", False),
+            owner=entry.match("owner", ACCOUNT, "a user", CORRECT, "www-data"),
+            group=entry.match("group", ACCOUNT, "a group", CORRECT, "www-data"),
+            mode=_mode(entry),
+            squash=entry.choice("squash", SQUASHES, "root"),
+            anonuid=entry.integer("anonuid", IDS, 65534),
+            anongid=entry.integer("anongid", IDS, 65534),
+            export_options=_options(entry, "export_options", _EXPORT_TAKEN),
+            mount_options=_options(entry, "mount_options", _MOUNT_TAKEN | ({} if external else _VERSION_TAKEN)),
+            type=kind,
+            external=external,
+            user=_user(entry, kind),
         )
-    return found
 
 
 def _external(entry: Entry, kind: str, storage: Sequence[str]) -> tuple[str, ...]:
@@ -162,16 +160,15 @@ def _external(entry: Entry, kind: str, storage: Sequence[str]) -> tuple[str, ...
 
 
 def _their_path(entry: Entry, kind: str) -> str:
-    if "path" not in entry:
-        example = "/VOLUME or /VOLUME/FOLDER" if kind == "glusterfs" else "/export/www"
-        entry.problem("no path.", f"Write what its server calls it: {example}.")
+    example = "/VOLUME or /VOLUME/FOLDER" if kind == "glusterfs" else "/export/www"
+    entry.require("path", f"Write what its server calls it: {example}.")
     return "/" if entry.get("path") == "/" and kind != "glusterfs" else _path(entry, "path", "")
 
 
 def _user(entry: Entry, kind: str) -> str:
-    if kind == "cephfs" and "user" not in entry:
-        entry.problem("no user.", "Write user: web for Ceph's client.web, and put its key into nfs_secrets.")
-    elif kind != "cephfs" and "user" in entry:
+    if kind == "cephfs":
+        entry.require("user", "Write user: web for Ceph's client.web, and put its key into nfs_secrets.")
+    elif "user" in entry:
         entry.problem("user is for type: cephfs.", "Remove it: this server knows its clients by address.")
     return entry.match("user", ACCOUNT, "a user", CORRECT).removeprefix("client.")
 

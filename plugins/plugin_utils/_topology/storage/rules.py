@@ -9,10 +9,9 @@ from collections.abc import Iterator
 
 from ....module_utils._problems import Problem
 from ..._fields import ip
-from ..declared.carriers import Carriers
 from ..declared.declaration import Declaration
 from ..declared.fields import names
-from ..rules.findings import shared_values
+from ..rules.findings import same_names, shared_values
 from .declared import DeclaredShare
 from .derived import reached_at
 
@@ -37,7 +36,7 @@ _PARENTS = ("/home", "/media", "/mnt", "/opt", "/srv", "/srv/ha-web", "/tmp", "/
 NAME_HOSTS = "Name hosts of the inventory; by default they are those of the group web."
 
 
-def storage_hosts_have_nothing_else_to_do(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def storage_hosts_have_nothing_else_to_do(declared: Declaration) -> Iterator[Problem]:
     for group, why in (
         ("directors", "what a director hands over must not wait for the disk of the whole cluster."),
         ("web", "a host that mounts its own export can hang for good when memory is short."),
@@ -47,7 +46,7 @@ def storage_hosts_have_nothing_else_to_do(declared: Declaration, carriers: Carri
                 yield Problem(name, f"is in both groups, {group} and storage.", f"Use separate hosts: {why}")
 
 
-def shares_have_a_server(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def shares_have_a_server(declared: Declaration) -> Iterator[Problem]:
     if _own(declared) and not declared.groups["storage"]:
         yield Problem(
             "group storage",
@@ -64,7 +63,7 @@ def shares_have_a_server(declared: Declaration, carriers: Carriers) -> Iterator[
             )
 
 
-def servers_of_others_are_no_storage_hosts(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def servers_of_others_are_no_storage_hosts(declared: Declaration) -> Iterator[Problem]:
     for share in declared.shares:
         for host in declared.groups["storage"]:
             if {host, *declared.addresses_of(host)} & set(share.external):
@@ -75,7 +74,7 @@ def servers_of_others_are_no_storage_hosts(declared: Declaration, carriers: Carr
                 )
 
 
-def servers_of_version_3_can_call_back(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def servers_of_version_3_can_call_back(declared: Declaration) -> Iterator[Problem]:
     for share in declared.shares:
         if share.version3 and not all(map(ip, share.external)):
             yield Problem(
@@ -85,7 +84,7 @@ def servers_of_version_3_can_call_back(declared: Declaration, carriers: Carriers
             )
 
 
-def clients_are_hosts_of_the_cluster(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def clients_are_hosts_of_the_cluster(declared: Declaration) -> Iterator[Problem]:
     hosts = set(declared.hosts)
     for share in declared.shares:
         for client in share.clients:
@@ -107,7 +106,7 @@ def _stranger(client: str) -> str:
     return "is a network, wider than needed." if network.num_addresses > 1 else "is an address, not a host."
 
 
-def servers_and_clients_reach_each_other(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def servers_and_clients_reach_each_other(declared: Declaration) -> Iterator[Problem]:
     for share in _own(declared):
         for client in share.clients:
             known = declared.addresses_of(share.server) and declared.addresses_of(client)
@@ -119,7 +118,7 @@ def servers_and_clients_reach_each_other(declared: Declaration, carriers: Carrie
                 )
 
 
-def nothing_of_the_system_is_shared(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def nothing_of_the_system_is_shared(declared: Declaration) -> Iterator[Problem]:
     paths = [("ha_web_storage_root", "path", declared.share_root)] if _own(declared) else []
     paths += [(share.item, "path", share.path) for share in _own(declared)]
     paths += [(share.item, "mount", share.mount) for share in declared.shares]
@@ -128,7 +127,7 @@ def nothing_of_the_system_is_shared(declared: Declaration, carriers: Carriers) -
             yield Problem(item, f"{key} {path} belongs to the system.", "Choose a folder of its own: /srv/files.")
 
 
-def paths_lie_below_the_root(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def paths_lie_below_the_root(declared: Declaration) -> Iterator[Problem]:
     for share in _own(declared):
         if share.path and (share.path == declared.share_root or not _below(share.path, declared.share_root)):
             yield Problem(
@@ -138,10 +137,9 @@ def paths_lie_below_the_root(declared: Declaration, carriers: Carriers) -> Itera
             )
 
 
-def shares_differ(declared: Declaration, carriers: Carriers) -> Iterator[Problem]:
+def shares_differ(declared: Declaration) -> Iterator[Problem]:
     named = [share for share in declared.shares if share.name]
-    for name, items in shared_values((share.item, share.name) for share in named):
-        yield Problem(names(items), f'have the same name "{name}".', "Give each share its own name.")
+    yield from same_names("share", ((share.item, share.name) for share in named))
     for key, of in (("mount", lambda share: ("", share.mount)), ("path", lambda share: (share.server, share.path))):
         kept = [(share, of(share)) for share in named if of(share)[1]]
         for (_place, path), items in shared_values((share.item, value) for share, value in kept):

@@ -25,11 +25,11 @@ NFS3_CLIENT_PORTS = (111, 32765, 32766)
 
 def read(reader: Reader, declared: Declaration) -> None:
     inventory, found, hosts = reader.inventory, reader.found, declared.groups["storage"]
-    root = read_root(found, reader.shared("ha_web_storage_root", declared.members))
-    shares = reader.shared("ha_web_shares", declared.members)
-    wanted = reader.shared("ha_web_applications", declared.members)
+    root = read_root(found, reader.shared("ha_web_storage_root"))
+    shares = reader.shared("ha_web_shares")
+    wanted = reader.shared("ha_web_applications")
     shares = applications.shares(found, wanted, shares, bool(hosts), _pools(inventory, declared) if wanted else ())
-    declared.share_root, declared.shares = root, read_shares(found, shares, root, hosts, reader.hosts)
+    declared.share_root, declared.shares = root, list(read_shares(found, shares, root, hosts, reader.hosts))
     declared.clients += [client for share in declared.shares for client in share.clients]
     if hosts and any(inventory.has(host, "ha_web_applications") for host in declared.web):
         declared.sessions_declared = True
