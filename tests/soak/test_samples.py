@@ -44,7 +44,7 @@ ENDLESS = "SMTP_CHECK"
 
 @pytest.fixture(scope="module")
 def cluster() -> Iterator[Cluster]:
-    made = Cluster(Path(__file__).with_name("changes"))
+    made = Cluster(Path(__file__).with_name("changes") / "inventory")
     bench_site.anew(made, print)
     yield made
     playbook.output(made.engine, made.inventory, REPO / "molecule/shared/destroy.yml")

@@ -4,6 +4,13 @@
 - name: Check that the run has all hosts of the virtual routers that change
   ansible.builtin.import_tasks: check_router_hosts.yml
 
+# The files below would pass for those of a deployment without a record, and a hand-made keepalived.conf get no backup.
+- name: Record the state that an uninstall restores
+  lvs.ha_web.found:
+    roles: ["{{ __keepalived_role | lvs.ha_web.footprint(__keepalived_steps) }}"]
+    key: "{{ __keepalived_role.name }}"
+  when: __keepalived_self.own_routers | length > 0
+
 - name: Release the VIPs of virtual routers that the host leaves
   lvs.ha_web.vrrp_mute:
     routers: "{{ __keepalived_self.own_routers }}"
