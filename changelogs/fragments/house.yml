@@ -19,3 +19,8 @@ deprecated_features:
     ``validate`` to check variables.
 bugfixes:
   - nginx role - an empty ``certificate`` or ``key`` gets an error with a remedy, not a traceback.
+  - monitor role - a user's ``role`` counts in any case. ``Operator`` was accepted and gave no rights.
+  - monitor role - a service with a range of addresses among its ``endpoints`` no longer ends the run with a traceback.
+  - >-
+    ``scheduler_flags`` count in any case. ``SH-PORT`` was accepted and ignored; it takes effect with the next run.
+  - audit and adopt playbooks - a check's ``regex`` with quotes or backslashes is read correctly.

@@ -223,8 +223,8 @@ def configuration(
         "page": node in monitor["hosts"],
         "version": values["version"],
         "port": monitor["port"],
-        "operators": [one["name"] for one in users if one["role"] == "operator"],
-        "viewers": [one["name"] for one in users if one["role"] == "viewer"],
+        "operators": [one["name"] for one in users if one["role"].strip().lower() == "operator"],
+        "viewers": [one["name"] for one in users if one["role"].strip().lower() == "viewer"],
         "origins": [url(name, monitor["port"]) for name in hosts(topology, node, values["names"])],
         "directors": [{"name": name, "address": nodes[name]["management_address"]} for name in directors],
         "nodes": [

@@ -61,7 +61,7 @@ done
 @pytest.fixture
 def cluster() -> Iterator[Cluster]:
     """Nodes on which nobody has deployed anything."""
-    made = Cluster(Path(__file__).with_name("changes"))
+    made = Cluster(Path(__file__).with_name("changes") / "inventory")
     bench_site.anew(made, print)
     yield made
     playbook.output(made.engine, made.inventory, REPO / "molecule/shared/destroy.yml")

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
@@ -24,7 +25,7 @@ def within(blocks: Sequence[Statement], keyword: str) -> list[Statement]:
 
 def lines(one: Statement, depth: int = 0) -> Iterator[str]:
     """Yield a statement as keepalived.conf has it."""
-    words = " ".join(f'"{word}"' if " " in word else word for word in one.words)
+    words = " ".join(f'"{word}"' if " " in word or '"' in word else word for word in one.words)
     yield "    " * depth + words + (" {" if one.children else "")
     for child in one.children:
         yield from lines(child, depth + 1)
@@ -95,6 +96,11 @@ def command(text: str) -> str:
     """Return a command with the path of its program, which keepalived looks for."""
     words = text.split()
     return " ".join(words if not words or "/" in words[0] else [f"/usr/bin/{words[0]}", *words[1:]])
+
+
+def unescaped(text: str) -> str:
+    """Return a quoted word without the backslashes before its quotes and backslashes."""
+    return re.sub(r'\\(["\\])', r"\1", text)
 
 
 def number(text: str) -> int | float:

@@ -10,7 +10,7 @@ from typing import Any
 
 from ...module_utils._ipvs.model import FLAGS
 from .._keepalived.parser import DEFAULT_PERSISTENCE, DEFAULT_SCHEDULER, Statement, way
-from .block import Block, command, number
+from .block import Block, command, number, unescaped
 
 _CHECKS = {
     "HTTP_GET": "http",
@@ -196,7 +196,7 @@ def _url(block: Block) -> dict[str, Any]:
     """Where nothing else is asked for, keepalived takes any status of success."""
     statuses = block.words("status_code")
     found = block.values(
-        path=("path", str), digest=("digest", str), regex=("regex", str), virtual_host=("virtualhost", str)
+        path=("path", str), digest=("digest", str), regex=("regex", unescaped), virtual_host=("virtualhost", str)
     )
     options = block.words("regex_options")
     if options:

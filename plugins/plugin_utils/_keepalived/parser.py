@@ -25,7 +25,7 @@ KEYWORDS = ("lvs_flush", "lvs_flush_on_stop", "lvs_sync_daemon", "lvs_timeouts")
 _LINE = re.compile(r"(?P<where>(?P<file>[^:]+):\d+):(?P<text>.*)")
 # A condition, and the name of a parameter that is defined.
 _PREFIX = re.compile(r"\s*(?:@\S+\s+)?(?:\$\w+=)?")
-_WORD = re.compile(r'"[^"]*"|[#!].*|(?:\$\{\w+\}|[^\s{}"#!])+|[{}]')
+_WORD = re.compile(r'"(?:[^"\\]|\\.)*"|[#!].*|(?:\$\{\w+\}|[^\s{}"#!])+|[{}]')
 
 
 class Configuration(NamedTuple):
@@ -107,6 +107,7 @@ def statements(lines: Iterable[str]) -> list[Statement]:
         for word in _WORD.findall(_PREFIX.sub("", match["text"], count=1)):
             if word[0] in "#!":
                 break
+            bare = word.removeprefix('"').removesuffix('"')
             if word == "{":
                 blocks.append(latest)
                 statement = None
@@ -114,12 +115,12 @@ def statements(lines: Iterable[str]) -> list[Statement]:
                 del blocks[-1:]
                 statement = None
             elif statement is None:
-                statement = latest = Statement(match["where"], [word.strip('"')])
+                statement = latest = Statement(match["where"], [bare])
                 found.append(statement)
                 if blocks:
                     blocks[-1].children.append(statement)
             else:
-                statement.words.append(word.strip('"'))
+                statement.words.append(bare)
     return found
 
 

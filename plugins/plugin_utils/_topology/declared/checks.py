@@ -110,8 +110,8 @@ def _web(entry: Entry) -> dict[str, Any]:
     if "urls" not in entry:
         urls = [_read_url(entry)]
     urls = urls or [DEFAULT_URL]
-    if any(url.digest == AUTO for url in urls):
-        for line in entry.values.get("raw") or []:
+    if any(url.digest == AUTO for url in urls) and isinstance(entry.values.get("raw"), list):
+        for line in entry.values["raw"]:
             if isinstance(line, str) and line.split()[:1] and line.split()[0] in _ASKED_OTHERWISE:
                 entry.problem(
                     f"digest auto, and {quote(line)} in raw, without which the page would be looked at.",

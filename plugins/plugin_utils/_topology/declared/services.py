@@ -265,10 +265,10 @@ def _range(entry: Entry) -> list[str]:
 
 
 def _scheduler_flags(entry: Entry) -> list[str]:
-    flags = entry.items("scheduler_flags")
-    for flag in flags:
-        entry.problems.choice(entry.item, "scheduler_flags", flag, FLAGS)
-    return [flag for flag in flags if flag in FLAGS]
+    before = len(entry.problems.found)
+    flags = [entry.problems.choice(entry.item, "scheduler_flags", one, FLAGS) for one in entry.items("scheduler_flags")]
+    # What stands in for an unknown flag would be a second error.
+    return flags if len(entry.problems.found) == before else []
 
 
 def _netmask(entry: Entry) -> str:

@@ -181,3 +181,14 @@ def test_ldirectord() -> None:
     for line in ("lvs_sched rr", "persistence_timeout 600", "sorry_server 192.0.2.29 80  # 192.0.2.29", "weight 3"):
         assert f"    {line}\n" in text
     assert 'path /ready.html\n                regex "alive"' in text
+
+
+@pytest.mark.parametrize("regex", ['"status":"ok"', 'class="a}"', r"up \d+ days\\", '"#1"'])
+def test_regex_with_quotes_and_backslashes(regex: str) -> None:
+    quoted = regex.replace("\\", "\\\\").replace('"', '\\"')
+    check = f'HTTP_GET {{\n url {{\n path /\n regex "{quoted}"\n }}\n }}'
+    servers = "".join(f"real_server 192.0.2.2{number} 80 {{\n {check}\n }}\n" for number in (1, 2))
+    text = f"{ROUTER}virtual_server 192.0.2.100 80 {{\n protocol TCP\n lb_kind DR\n {servers}}}"
+    rendered = render(topology(adopt({"lvs1": text}, ADDRESSES)))
+    assert rendered.count(f'regex "{quoted}"\n') == 2
+    assert [len(one.servers) for one in read(rendered).services.values()] == [2]

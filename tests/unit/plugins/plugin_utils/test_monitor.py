@@ -254,6 +254,11 @@ def test_users_have_their_roles_and_no_password() -> None:
     assert configured(users=[])["service"]["operators"] == ["admin"]
 
 
+def test_role_of_a_user_in_any_case() -> None:
+    told = configured(users=[{**ANNA, "role": "Operator"}, {**BERT, "role": "VIEWER "}])["service"]
+    assert (told["operators"], told["viewers"]) == (["anna"], ["bert"])
+
+
 def test_the_secret_of_web_servers_is_another() -> None:
     secret = "ab" * 32
     assert monitor_peer_secret(secret) == hmac.new(secret.encode(), b"opcache", hashlib.sha256).hexdigest() != secret

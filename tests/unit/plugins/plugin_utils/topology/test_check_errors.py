@@ -70,6 +70,11 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
         f'{API}, check: digest auto, and "  http_protocol 1.1" in raw, without which the page would be looked at.',
         "Remove that line, or write the digest that genhash prints.",
     ),
+    "digest beside raw that is no list": (
+        checked(digest="auto", raw=5),
+        f"{API}, check, raw: not a list of lines.",
+        "Write a list of strings, one line of keepalived.conf each.",
+    ),
     "status range": (
         checked(status="299-200"),
         f'{API}, check: status "299-200" is neither a status nor a range.',

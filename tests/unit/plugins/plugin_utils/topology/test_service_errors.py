@@ -144,6 +144,11 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
         f"{API}: flag sh-port with scheduler wlc.",
         "Remove it, or use scheduler: sh.",
     ),
+    "scheduler flag in capitals": (
+        long(service(scheduler_flags=["SH-PORT"])),
+        f"{API}: flag sh-port with scheduler wlc.",
+        "Remove it, or use scheduler: sh.",
+    ),
     "unknown scheduler flag": (
         long(service(scheduler_flags=["port"])),
         f'{API}: unknown scheduler_flags "port".',
