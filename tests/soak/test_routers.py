@@ -41,6 +41,13 @@ def cluster() -> Iterator[Cluster]:
     playbook.output(made.engine, made.inventory, SHARED / "destroy.yml")
 
 
+@pytest.fixture
+def retired(tmp_path: Path) -> str:
+    """The option that puts cache2 into that group."""
+    (tmp_path / "retired.ini").write_text("[retired]\ncache2\n")
+    return f"--inventory={tmp_path}/retired.ini"
+
+
 def run(cluster: Cluster, book: str | Path, router: dict[str, Any], *arguments: str) -> str:
     given = json.dumps({"ha_web_virtual_routers": [router]})
     return playbook.output(cluster.engine, cluster.inventory, book, "--extra-vars", given, *arguments)
@@ -105,11 +112,9 @@ def test_role_alone_renames_it_and_changes_its_vrid(cluster: Cluster, tmp_path: 
         assert "vrrp_instance sessions" in cluster.run(node, f"cat {CONF}")
 
 
-def test_director_replaces_a_host_whose_own_keepalived_is_restored(cluster: Cluster, tmp_path: Path) -> None:
-    retired = tmp_path / "retired.ini"
-    retired.write_text("[retired]\ncache2\n")
+def test_director_replaces_a_host_whose_own_keepalived_is_restored(cluster: Cluster, retired: str) -> None:
     with ends_on(cluster, "lvs1"):
-        run(cluster, "lvs.ha_web.site", WITH_DIRECTOR, f"--inventory={retired}")
+        run(cluster, "lvs.ha_web.site", WITH_DIRECTOR, retired)
     assert cluster.run("cache2", f"cat {CONF}") == HANDMADE
     wait_for("the hand-made router's VIP", lambda: holders(cluster, HANDMADE_VIP) == ["cache2"], 30)
     assert not cluster.run("cache2", "ls /etc/systemd/system | grep ha-web; nft list tables | grep ha_web; true")
@@ -122,8 +127,8 @@ def test_rehearsal_beside_it(cluster: Cluster, tmp_path: Path) -> None:
     wait_for(f"{VIP} on lvs1 alone", lambda: holders(cluster) == ["lvs1"], 30)
 
 
-def test_uninstall(cluster: Cluster) -> None:
-    run(cluster, "lvs.ha_web.uninstall", WITH_DIRECTOR, "-euninstall_confirm=true")
+def test_uninstall(cluster: Cluster, retired: str) -> None:
+    run(cluster, "lvs.ha_web.uninstall", WITH_DIRECTOR, retired, "-euninstall_confirm=true")
     assert not holders(cluster)
     for node in HOSTS:
         assert not cluster.run(node, "ls -d /var/lib/ha-web /etc/systemd/system/*ha-web* 2>/dev/null; true")
