@@ -31,6 +31,8 @@ FIREWALLS = {
         " firewall-cmd --reload",
     ),
 }
+# ufw drops packets for an address that the host does not hold, before it looks at the user's rules.
+UFW_HANDOVER = "sed -i '/^-A ufw-not-local .* LOCAL /a -A ufw-not-local -d {vip} -j RETURN' /etc/ufw/before.rules"
 IFUPDOWN = """
 mkdir -p /run/network
 { printf 'auto eth0\\niface eth0 inet static\\n'
@@ -83,6 +85,16 @@ def moves_without_a_failed_request(cluster: Cluster) -> None:
         assert not [one for one in load.samples() if one.failed]
 
 
+def backup_balances(cluster: Cluster) -> bool:
+    """Whether a client is served that sends to the director without the VIP, as some do just after a move."""
+    link = cluster.run("lvs2", "cat /sys/class/net/eth0/address").strip()
+    return "a file of" in cluster.run(
+        cluster.client,
+        f"ip neighbour replace {cluster.vip} lladdr {link} dev eth0 nud permanent;"
+        f" curl --silent --max-time 5 http://{cluster.vip}/static.txt; ip neighbour delete {cluster.vip} dev eth0",
+    )
+
+
 @pytest.mark.parametrize("firewall", FIREWALLS)
 def test_firewall_that_was_there(cluster: Cluster, firewall: str) -> None:
     """The commands of docs/networks.md let pass what it keeps apart."""
@@ -95,6 +107,11 @@ def test_firewall_that_was_there(cluster: Cluster, firewall: str) -> None:
     for node, peer in (("lvs1", "lvs2"), ("lvs2", "lvs1")):
         cluster.run(node, allow.format(peer=cluster.address(peer)))
     deploy(cluster)
+    if firewall == "ufw":
+        assert not backup_balances(cluster)
+        for node in cluster.directors:
+            cluster.run(node, f"{UFW_HANDOVER.format(vip=cluster.vip)} && ufw reload")
+    assert backup_balances(cluster)
     moves_without_a_failed_request(cluster)
 
 
