@@ -27,7 +27,8 @@ def download(cluster: Cluster, server: str = "") -> Iterator[None]:
         LabError: the download broke, came with other bytes, or ended before the block.
     """
     for node in [server] if server else cluster.real_servers:
-        cluster.run(node, f"test -e /var/www/html/{_FILE} || seq {_NUMBERS} > /var/www/html/{_FILE}")
+        # On the disk now, and not while a fault is measured.
+        cluster.run(node, f"cd /var/www/html; test -e {_FILE} || seq {_NUMBERS} > {_FILE}; sync {_FILE}")
     said: list[str] = []
     arguments = (cluster.vip, 80, f"/{_FILE}", server)
     program = NodeProgram(cluster, cluster.client, IN_NODES / "download.py", arguments, said.append)
