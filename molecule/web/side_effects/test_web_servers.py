@@ -34,7 +34,7 @@ LEFT = (
 
 
 def is_drained(cluster: Cluster, node: str) -> bool:
-    servers = cluster.director(cluster.preferred_master).table[cluster.endpoint]["servers"]
+    servers = cluster.director(cluster.preferred_master).table[f"{cluster.endpoint}/tcp"]["servers"]
     return servers[f"{cluster.address(node)}:80"]["weight"] == 0
 
 

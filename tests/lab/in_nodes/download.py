@@ -22,7 +22,7 @@ import time
 from contextlib import ExitStack, closing
 
 _PIECE = 16384  # bytes
-_SLOW_S, _FAST_S = 0.5, 0.01  # between two pieces
+_SLOW_S, _FAST_S = 1, 0.005  # between two pieces
 _TIMEOUT_S = 10  # without a byte
 _MOST_CONNECTIONS = 100
 

@@ -15,7 +15,7 @@ from ..report import LabError, wait_for
 from ..settings import IN_NODES
 
 # The file is what `seq` prints up to here: enough for seven minutes.
-_NUMBERS = 2_000_000
+_NUMBERS = 1_000_000
 _FILE = "long-download.txt"
 
 
