@@ -4,7 +4,7 @@
 - name: Check that the run has all hosts of the virtual routers that change
   ansible.builtin.import_tasks: check_router_hosts.yml
 
-# The files below would pass for those of a deployment without a record, and a hand-made keepalived.conf get no backup.
+# First: a host with mute files and no record counts as deployed, and its own keepalived.conf would get no backup.
 - name: Record the state that an uninstall restores
   lvs.ha_web.found:
     roles: ["{{ __keepalived_role | lvs.ha_web.footprint(__keepalived_steps) }}"]
