@@ -11,13 +11,15 @@ LAB := PYTHONPATH=tests .venv/bin/python -m lab
 # Those tests also look at pages in a browser.
 molecule molecule-all again soak page-test test: export HA_WEB_TESTS := 1
 # A scenario, and at the very end what failed in it.
-FAILED := build/failed-tests.$(or $(HA_WEB_LAB),ha-web-lab)
+FAILED = build/failures/$(SCENARIO)
 # Pure as well, but in a browser, or in promtool.
 PAGE_TESTS := tests/unit/roles/monitor/page tests/unit/roles/monitor/prometheus
 # What makes the documentation; ansible-core is that of .venv.
 DOCS := build/venv-docs
 # A cluster to look at needs less than the tests do.
 up proof kills rehearse status shell down bench-balancer: export HA_WEB_ONLY_UP := 1
+# The full rate of requests.
+bench-faults: export HA_WEB_SOAK := 1
 NODE ?= lvs1
 SCENARIO ?= default
 RUNS ?= 5

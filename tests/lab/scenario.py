@@ -15,10 +15,10 @@ from testinfra.backend.base import CommandResult
 from testinfra.backend.docker import DockerBackend
 from testinfra.host import Host
 
+from . import failures
 from .cluster import Cluster
 from .line import Lines
 from .reproduce import command
-from .settings import BUILD, FAILED
 
 _MARK = "=== "
 
@@ -82,16 +82,16 @@ def pytest_runtest_makereport(
     report = yield
     if report.failed:
         host, cluster = item.funcargs.get("host"), item.funcargs.get("cluster")
-        BUILD.mkdir(exist_ok=True)
-        with open(FAILED, "a", encoding="utf-8") as file:
-            # The message's first line says what, and journals may follow it.
-            crash = getattr(report.longrepr, "reprcrash", None)
-            said = crash.message.partition("\n")[0][:700] if crash else ""
-            what = f"FAILED {report.nodeid}, {report.when}: {said}\n{report.longreprtext[-700:]}"
-            file.write(f"{what}\n{report.capstdout[-700:]}\n")
-            if isinstance(cluster, Cluster):
-                file.write(f"{cluster.last_words()}\n")
-            file.write(f"reproduce: {command(report.nodeid)}\n")
+        # The message's first line says what, and journals may follow it.
+        crash = getattr(report.longrepr, "reprcrash", None)
+        said = crash.message.partition("\n")[0] if crash else ""
+        failures.record(
+            f"{report.nodeid}, {report.when}: {said}",
+            report.longreprtext[-700:],
+            report.capstdout[-700:],
+            cluster.last_words() if isinstance(cluster, Cluster) else "",
+            f"reproduce: {command(report.nodeid)}",
+        )
         if isinstance(host, Host):
             journal = host.run(
                 "journalctl --boot --no-pager --output=short-precise --lines=60"

@@ -96,5 +96,3 @@ NODE_STACK = (
     "python3-prometheus-client",
     "logrotate",
 )
-# What failed in a scenario, for the end of its output: Molecule and Ansible print much after it.
-FAILED = BUILD / f"failed-tests.{NAME}"

@@ -4,11 +4,10 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
 from typing import Any
 
 from ansible.plugins.callback import CallbackBase
-from lab.settings import BUILD, FAILED
+from lab import failures
 
 
 class CallbackModule(CallbackBase):  # type: ignore[misc]
@@ -20,20 +19,20 @@ class CallbackModule(CallbackBase):  # type: ignore[misc]
 
     def __init__(self) -> None:
         super().__init__()
-        self._last: dict[str, str] = {}
+        self._last: dict[str, tuple[str, str]] = {}
 
     def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:
         """Remember it: a block may still rescue it."""
         if not ignore_errors:
             failed = next((one for one in result.result.get("results", ()) if one.get("failed")), result.result)
             said = "\n".join(str(failed[key])[-500:] for key in ("msg", "stdout", "stderr") if failed.get(key))
-            self._last[str(result.host)] = f"FAILED task '{result.task.get_name()}' on {result.host}:\n{said}\n"
+            self._last[str(result.host)] = (f"task '{result.task.get_name()}' on {result.host}: {said}", said)
 
     v2_runner_on_unreachable = v2_runner_on_failed
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
         """Write it down where the playbook has failed."""
-        if failed := [host for host in self._last if stats.failures.get(host) or stats.dark.get(host)]:
-            BUILD.mkdir(exist_ok=True)
-            with suppress(FileExistsError), FAILED.open("x", encoding="utf-8") as file:
-                file.writelines(self._last.get(host, "") for host in failed)
+        if not failures.path().exists():
+            for host, failure in self._last.items():
+                if stats.failures.get(host) or stats.dark.get(host):
+                    failures.record(*failure)

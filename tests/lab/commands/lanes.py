@@ -24,7 +24,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import NamedTuple
 
-from .. import preflight
+from .. import failures, preflight
 from ..engine import embedded, engine
 from ..report import LabError, say, wait_for
 from ..settings import APT_CACHE_PORT, BROWSER_PORT, BUILD, GUEST_MEMORY_MIB, REPO, SECOND
@@ -255,6 +255,10 @@ def _tell(lanes: Sequence[Lane], left: Sequence[str]) -> None:
             say(_line(name, "FAILED" if code else "ok", seconds))
     for name in left:
         say(_line(name, "not run", 0))
+    for lane in lanes:
+        for name in lane.failed:
+            if headline := failures.first(name):
+                say(f"{name}: {headline}")
 
 
 def end_second() -> bool:

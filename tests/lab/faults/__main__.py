@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import asdict
 from pathlib import Path
 
+from .. import failures
 from ..cluster import Cluster
 from ..commands.status import table
 from ..report import LabError, say
@@ -90,7 +91,7 @@ def main() -> int:
     arguments = parser.parse_args()
     arguments.out.mkdir(parents=True, exist_ok=True)
     outcomes: list[Outcome] = []
-    reproduce = ""
+    name = reproduce = ""
     try:
         cluster = Cluster(arguments.inventory)
         for name in arguments.faults or FAULTS:
@@ -105,6 +106,7 @@ def main() -> int:
             outcomes += results
     except LabError as error:
         say(f"lab: {error}\n{reproduce}".rstrip())
+        failures.record(f"fault {name}: {error}", reproduce)
         return 1
     if arguments.runs > 1:
         say("\n".join(summary(outcomes)))

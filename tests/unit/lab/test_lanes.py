@@ -13,6 +13,7 @@ from itertools import chain
 from pathlib import Path
 
 import pytest
+from lab import failures
 from lab.commands import lanes
 from lab.commands.lanes import Job, Lane, Machine, Plan
 from lab.engine import uml
@@ -125,6 +126,17 @@ def test_both_lanes_go_on_after_a_failure(tmp_path: Path, capfd: pytest.CaptureF
         *([name, result] for name, result in (("one", "ok"), ("two", "FAILED"))),
         *(["three", "ok"], ["four", "ok"], ["five", "FAILED"]),
     ]
+
+
+def test_the_last_line_says_why_a_scenario_failed(
+    tmp_path: Path, capfd: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(failures, "FOLDER", tmp_path)
+    monkeypatch.setenv("MOLECULE_SCENARIO_DIRECTORY", "/clone/molecule/faults")
+    failures.record("fault directors-parted: not so:\n  one master", "a long journal")
+    failures.record("a consequence")
+    assert not lanes.work([lane(shell("faults", "exit 2"), shell("pair", "exit 0"))])
+    assert capfd.readouterr().out.splitlines()[-1] == "faults: fault directors-parted: not so: one master"
 
 
 def test_all_is_well() -> None:
