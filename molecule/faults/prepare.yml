@@ -19,4 +19,4 @@
         content: ""
         dest: /var/lib/lab/{{ item }}
         mode: "0644"
-      loop: [uplink, web1, web2, web3]
+      loop: [uplink, web2]

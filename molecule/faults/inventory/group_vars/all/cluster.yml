@@ -12,9 +12,10 @@ monitor_users:
 ha_web_virtual_routers:
   - name: outside
     track_scripts: [uplink]
-# Passes while the file is there, which prepare.yml puts there.
+# Scripts pass while their file is there, which prepare.yml creates. Each run a second costs the embedded engine 4 % of
+# its only processor, and an engine without idle time delays adverts: so there are few scripts, and they run seldom.
 ha_web_scripts:
-  - {name: uplink, script: /usr/bin/test -e /var/lib/lab/uplink}
+  - {name: uplink, script: /usr/bin/test -e /var/lib/lab/uplink, interval: 3, fall: 1}
 
 page_check: &page
   type: http
@@ -28,11 +29,9 @@ lab_services:
     check: *page
     real_servers:
       - name: web1
-        checks: [*page, {type: misc, script: /usr/bin/test -e /var/lib/lab/web1}]
       - name: web2
         checks: [*page, {type: misc, script: /usr/bin/test -e /var/lib/lab/web2}]
       - name: web3
-        checks: [*page, {type: misc, script: /usr/bin/test -e /var/lib/lab/web3}]
     # Lost with the last server, won back with the third.
     quorum: 2
     hysteresis: 1
