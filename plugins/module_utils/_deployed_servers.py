@@ -9,7 +9,6 @@ from collections.abc import Iterator, Sequence
 
 from ._track_files import Chosen, Parameters
 
-CONFIGURATION = "/etc/keepalived/keepalived.conf"
 # As the role keepalived writes them.
 _SERVICE = re.compile(r"^virtual_server (?P<place>[^\n]+) \{\n(?P<body>.*?)^\}", re.MULTILINE | re.DOTALL)
 _SERVER = re.compile(

@@ -11,6 +11,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
+CONFIGURATION = "/etc/keepalived/keepalived.conf"  # which names them
 FOLDER = "/var/lib/ha-web/track"
 # 1 gives up all VIPs to directors that live, 0 takes part again.
 STANDBY = f"{FOLDER}/director/standby"

@@ -178,7 +178,7 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lvs.ha_web.plugins.module_utils._deployed_servers import CONFIGURATION, deployed
+from ansible_collections.lvs.ha_web.plugins.module_utils._deployed_servers import deployed
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.kernel import Kernel, KernelError
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.model import DestinationId, ServiceId, Table
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.silence import CONNECTIONS, Where, silent
@@ -194,7 +194,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._track_files import (
     state_of,
     write,
 )
-from ansible_collections.lvs.ha_web.plugins.module_utils._track_paths import keepalived_weighs
+from ansible_collections.lvs.ha_web.plugins.module_utils._track_paths import CONFIGURATION, keepalived_weighs
 
 POLL = 0.1  # seconds between looks at the kernel
 SETTLED = 1.0  # seconds without an active connection: a handshake that was on its way is established by then

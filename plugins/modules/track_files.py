@@ -79,15 +79,14 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._track_files import (
     state_of,
     write,
 )
-from ansible_collections.lvs.ha_web.plugins.module_utils._track_paths import STANDBY
-
-CONFIGURATION = Path("/etc/keepalived/keepalived.conf")
+from ansible_collections.lvs.ha_web.plugins.module_utils._track_paths import CONFIGURATION, STANDBY
 
 
 def run(wanted: Mapping[str, Any], check_mode: bool) -> dict[str, Any]:
     """Do what the module's parameters say; return its result."""
     services = wanted["virtual_services"]
-    own = orders(services, CONFIGURATION.read_text("utf-8", "replace") if CONFIGURATION.exists() else "")
+    configuration = Path(CONFIGURATION)
+    own = orders(services, configuration.read_text("utf-8", "replace") if configuration.exists() else "")
     paths = [STANDBY, *(server["track_file"] for service in services for server in service["real_servers"])]
     before = {path: read(path) for path in paths if Path(path).exists()}
     after = {**dict.fromkeys(paths, 0), **wanted["orders"], **own, **before}

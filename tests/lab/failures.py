@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""What failed in a scenario, kept for the end of the output: Molecule, Ansible and other scenarios print much after it."""
+"""What failed in a scenario, kept for the end of the output: Molecule and other scenarios print much after it."""
 
 from __future__ import annotations
 

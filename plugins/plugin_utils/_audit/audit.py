@@ -11,9 +11,9 @@ from dataclasses import dataclass, field
 from datetime import datetime, timezone
 from typing import Any
 
+from ...module_utils._track_paths import CONFIGURATION
 from .. import _certificates
 from .._keepalived import table as _keepalived_table
-from .._keepalived.parser import CONFIGURATION
 from .._topology.tiers import TIERS
 from . import node as nodes
 from . import table

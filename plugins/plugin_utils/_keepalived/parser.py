@@ -13,9 +13,9 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from ...module_utils._managed_services import Claim, located
+from ...module_utils._track_paths import CONFIGURATION
 
-FOLDER = "/etc/keepalived"
-CONFIGURATION = f"{FOLDER}/keepalived.conf"
+FOLDER = CONFIGURATION.rpartition("/")[0]
 # keepalived's own.
 DEFAULT_SCHEDULER = "wlc"
 DEFAULT_PERSISTENCE = "360"

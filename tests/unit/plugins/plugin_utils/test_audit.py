@@ -13,12 +13,12 @@ from typing import Any
 import pytest
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs import declaration
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.model import Service, Table, Timeouts
+from ansible_collections.lvs.ha_web.plugins.module_utils._track_paths import CONFIGURATION
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._audit import node as nodes
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._audit.audit import Limits, Reading, audit
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._audit.node import tiers
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._audit.report import report
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._keepalived import table as _keepalived_table
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._keepalived.parser import CONFIGURATION
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from hypothesis import given
 from hypothesis import strategies as st
