@@ -115,14 +115,13 @@ def test_keepalived_killed_for_good(cluster: Cluster, monitor: Monitor) -> None:
 def test_exporter_killed(cluster: Cluster, monitor: Monitor, node: str) -> None:
     cluster.run(node, "systemctl stop prometheus-node-exporter")
     try:
-        state = monitor.wait_until(
-            f"{node} as unknown",
-            lambda seen: of(seen["directors"] + seen["web"], node)["reach"] != "ok" and seen,
-            TRUTH_S + 5,
+        monitor.wait_until(
+            f"{node} as unknown", lambda seen: of(seen["directors"] + seen["web"], node)["reach"] != "ok", TRUTH_S + 5
         )
+        # A director that answers one scrape late is unknown for that moment too.
+        expected = {"lvs1": "master", "lvs2": "unknown" if node == "lvs2" else "backup"}
+        state = monitor.wait_until("the others as they are", lambda seen: states_of(seen) == expected and seen)
         assert node in {name for one in state["findings"] for name in one["nodes"]}
-        if node == "lvs2":
-            assert states_of(state) == {"lvs1": "master", "lvs2": "unknown"}
         # The service itself is well, and nobody says otherwise.
         assert not {"no_master", "all_down", "server_down"} & codes(state)
     finally:
@@ -136,7 +135,7 @@ def test_reader_killed_for_good(cluster: Cluster, monitor: Monitor) -> None:
         monitor.wait_until("lvs1 as unknown", lambda state: states_of(state)["lvs1"] == "unknown", 20)
     finally:
         cluster.run("lvs1", "systemctl start ha-web-notify")
-    monitor.wait_until("lvs1 as master again", lambda state: states_of(state)["lvs1"] == "master", 10)
+    monitor.wait_until("lvs1 as master again", lambda state: states_of(state)["lvs1"] == "master")
 
 
 def test_two_masters(cluster: Cluster, monitor: Monitor) -> None:
