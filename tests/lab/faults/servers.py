@@ -11,7 +11,7 @@ from functools import partial
 from ..cluster import Cluster
 from ..measure import outage
 from ..measure.load import PATIENCE_S, TIMEOUT_S
-from ..report import wait_for
+from ..report import LabError, wait_for
 from .scene import DEADLINE_S, SETTLE_S, TOLERANCE_S, Outcome, Scene, Tell, scene
 
 CALM_S = 10.0  # after an ejection, no request may fail for this long: reused source ports show by then
@@ -110,8 +110,10 @@ def _shows_something_else(cluster: Cluster, node: str, path: str, means: str, te
 def script_says_no(cluster: Cluster, node: str, tell: Tell) -> Outcome:
     """Let the script that checks a web server say no on every director."""
     server = next(one for one in cluster.topology["virtual_services"][0]["real_servers"] if one["name"] == node)
-    command = next(check["script"]["command"] for check in server["checks"] if check["type"] == "misc")
-    flag = command.split()[-1]
+    commands = [check["script"]["command"] for check in server["checks"] if check["type"] == "misc"]
+    if not commands:
+        raise LabError(f"no script checks {node}. Deploy the scenario and inject this fault with HA_WEB_SOAK=1")
+    flag = commands[0].split()[-1]
     return _eject(
         cluster,
         node,

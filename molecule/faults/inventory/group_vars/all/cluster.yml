@@ -23,6 +23,8 @@ page_check: &page
     - {path: /health}
     - {path: /static.txt, regex: "a file of web"}
     - {path: /release.txt, digest: auto}
+# For the fault web-server-script-says-no, which only the soak injects.
+script_check: {type: misc, script: /usr/bin/test -e /var/lib/lab/web2}
 
 lab_services:
   - name: web
@@ -30,7 +32,7 @@ lab_services:
     real_servers:
       - name: web1
       - name: web2
-        checks: [*page, {type: misc, script: /usr/bin/test -e /var/lib/lab/web2}]
+        checks: "{{ [page_check] + lookup('ansible.builtin.env', 'HA_WEB_SOAK') | ternary([script_check], []) }}"
       - name: web3
     # Lost with the last server, won back with the third.
     quorum: 2
