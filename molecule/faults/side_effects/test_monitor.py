@@ -15,8 +15,10 @@ from lab.cluster import Cluster
 from lab.measure.load import TIMEOUT_S, Load
 from lab.measure.monitor import Monitor, codes, of, states_of
 from lab.report import wait_for
+from lab.settings import SOAK
 
 TRUTH_S = 10
+LATE_S = 0 if SOAK else 2  # beside another engine, the new master's first scrape may come one period late
 BOOT_S = 90
 
 
@@ -58,11 +60,10 @@ def test_director_without_power(cluster: Cluster, monitor: Monitor) -> None:
 
     def told(state: dict[str, Any]) -> Any:
         lvs1, lvs2 = state["directors"]
-        now = time.time()
-        shown.setdefault("page", now)
+        shown.setdefault("page", time.time())
         assert lvs2["routers"][0]["state"] in ("backup", "master")
         if lvs1["reach"] != "ok":
-            shown.setdefault(lvs1["reach"], now)
+            shown.setdefault(lvs1["reach"], state["at"])  # a page is told at once, while this test polls
             assert lvs1["routers"][0]["state"] == "unknown"
             assert lvs1["keepalived"] in ("unknown", "down")
             assert all(server["directors"]["lvs1"]["weight"] is None for server in state["services"][0]["servers"])
@@ -79,7 +80,7 @@ def test_director_without_power(cluster: Cluster, monitor: Monitor) -> None:
     assert outage < bound
     print({what: f"{when - at:.1f} s" for what, when in shown.items()})
     assert min(shown.values()) - at < TRUTH_S
-    assert shown["down"] - at < TRUTH_S
+    assert shown["down"] - at < TRUTH_S + LATE_S
     assert state["node"] == "lvs2"
     assert "director_down" in codes(state)
     assert of(state["services"], "web")["director"] == "lvs2"
