@@ -11,7 +11,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-CONFIGURATION = "/etc/keepalived/keepalived.conf"  # which names them
+CONFIGURATION = "/etc/keepalived/keepalived.conf"  # lists the track files that keepalived watches
 FOLDER = "/var/lib/ha-web/track"
 # 1 gives up all VIPs to directors that live, 0 takes part again.
 STANDBY = f"{FOLDER}/director/standby"
