@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 from lab import playbook
 from lab.cluster import Cluster
-from lab.measure.load import Load
+from lab.measure.load import COLD_PAGE_S, Load
 from lab.node_program import NodeProgram
 from lab.report import wait_for
 from lab.settings import REPO, SOAK
@@ -52,7 +52,7 @@ class Visitors:
 
 
 @contextmanager
-def visitors(cluster: Cluster, pages: float = 1, patience: float = 10) -> Iterator[Visitors]:
+def visitors(cluster: Cluster, pages: float = 1, patience: float = 10 if SOAK else COLD_PAGE_S) -> Iterator[Visitors]:
     """All servers are in the table of both directors throughout."""
     with ExitStack() as stack:
         found = Visitors(cluster, pages, patience)
@@ -85,7 +85,7 @@ def test_htaccess_appears(cluster: Cluster, htaccess: None, run: int) -> None:
     with visitors(cluster) as seen:
         for node in cluster.web:
             cluster.run(node, f"cat >{HOME}/current/.htaccess <<'END'\n{HTACCESS}\nEND")
-        seen.files.wait_until_sent(now(cluster) + 5)
+        seen.files.wait_for_requests(100)
     assert not [one for load in (seen.pages, seen.files) for one in load.samples() if one.failed]
     assert not ejections(cluster, begun)
     # A rule that sends to TLS ends there.
@@ -163,7 +163,7 @@ def schema(cluster: Cluster) -> int:
 @contextmanager
 def unnoticed(cluster: Cluster) -> Iterator[list[str]]:
     """No request fails, and the editor gets whole pages: none asks for an update of the database, or for a login."""
-    with editor(cluster, "read") as pages, visitors(cluster, pages=0.3, patience=60) as seen:
+    with editor(cluster, "read") as pages, visitors(cluster, pages=0.3, patience=COLD_PAGE_S) as seen:
         yield pages
         read_on(pages)
     samples = seen.pages.samples() + seen.files.samples()

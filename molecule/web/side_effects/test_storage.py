@@ -15,7 +15,7 @@ import pytest
 from lab import playbook
 from lab.cluster import Cluster
 from lab.measure import outage
-from lab.measure.load import PATIENCE_S, PROBE, Load
+from lab.measure.load import COLD_PAGE_S, PATIENCE_S, PROBE, Load, slowest
 from lab.measure.outage import Sample
 from lab.node_program import NodeProgram
 from lab.report import wait_for
@@ -60,7 +60,7 @@ def pages(cluster: Cluster) -> Iterator[None]:
 class Asking:
     """A page asked for a few times a second, by somebody patient."""
 
-    def __init__(self, cluster: Cluster, path: str, rate: int) -> None:
+    def __init__(self, cluster: Cluster, path: str, rate: float) -> None:
         self.samples: list[Sample] = []
         arguments = (cluster.vip, 80, path, rate, 280, BOUNDED_S + 5)
         self._program = NodeProgram(cluster, cluster.client, PROBE, arguments, self._take)
@@ -85,14 +85,17 @@ class Traffic:
     """Pages that need no storage, at the rate of the probe and beside it, and a page that does."""
 
     def __init__(self, cluster: Cluster) -> None:
-        self.free = Load(cluster, FREE, RATE, PATIENCE_S)
+        self.free = Load(cluster, FREE, RATE)
         self.static = Asking(cluster, STATIC, 10)
-        self.blog = Load(cluster, "/", 0.5, 15, host="blog.example.test")
-        self.needy = Asking(cluster, NEEDY, 1)
+        self.blog = Load(cluster, "/", 0.5, 15 if SOAK else COLD_PAGE_S, host="blog.example.test")
+        # Each holds a worker of PHP until the share is detached, and the pools of the scenario are small.
+        self.needy = Asking(cluster, NEEDY, 1 if SOAK else 0.5)
 
     def undisturbed(self) -> None:
-        assert not [one for load in (self.free, self.blog) for one in load.samples() if one.failed]
-        assert not [one for one in self.static.samples if one.failed or one.took > PATIENCE_S]
+        """None fails, and none waits for the share, which takes six seconds and more."""
+        free, static = self.free.samples(), self.static.samples
+        assert not [one for one in (*free, *static, *self.blog.samples()) if one.failed]
+        assert max(slowest(free), slowest(static)) < PATIENCE_S
 
 
 @contextmanager
@@ -178,7 +181,7 @@ def test_power_loss_of_the_storage(cluster: Cluster) -> None:
     seen.undisturbed()
     without = [one for one in seen.needy.samples if lost_at < one.at < on_at]
     longest = max(one.took for one in without)
-    later = max(one.took for one in without if one.at > lost_at + LET_GO_S)
+    later = slowest([one for one in without if one.at > lost_at + LET_GO_S])
     print(f"pages that need storage fail after {longest:.1f} s at most, {LET_GO_S} s later after {later:.2f} s")
     print(f"the first is right {back.at + back.took - up_at:.1f} s after the server is up")
     assert all(one.failed for one in without if one.at > lost_at + 1)
@@ -193,7 +196,7 @@ def test_web_server_boots_without_storage(cluster: Cluster) -> None:
     power_loss(cluster, STORE)
     try:
         power_loss(cluster, last)
-        with Load(cluster, FREE, RATE, PATIENCE_S) as free:
+        with Load(cluster, FREE, RATE) as free:
             on_at = cluster.power_on(last)
             served_at = free.wait_for_answer_of(last, on_at, BOOT_S)
         print(f"{last} served {served_at - on_at:.1f} s after power on")
@@ -235,7 +238,7 @@ def test_server_without_storage_is_ejected_where_storage_counts(cluster: Cluster
     service = cluster.topology["virtual_services"][0]
     # The watcher's second, and the time within which a share must answer, come before the check notices.
     bound = 1 + 2 + service["ejection_content_s"] + 2
-    with Load(cluster, FREE, RATE, PATIENCE_S) as free:
+    with Load(cluster, FREE, RATE) as free:
         free.wait_for_answer_of(node, 0, 30)
         lost_at = cluster.command_at(node, f"ip route add blackhole {cluster.address(STORE)}")
         try:

@@ -11,7 +11,7 @@ from lab import playbook
 from lab.cluster import Cluster
 from lab.measure.clients import DOWNLOAD_NUMBERS, NEW, Clients, Mix, Seen
 from lab.measure.download import download
-from lab.measure.load import Load
+from lab.measure.load import COLD_PAGE_S, Load
 from lab.pool import Pool
 from lab.report import wait_for
 from lab.settings import BUILD, REPO, SOAK
@@ -43,18 +43,22 @@ def converge(cluster: Cluster, inventory: Path, leaver: str) -> Seen:
 
     A download from the leaver lasts until it is drained. The scheduler alone may give it none at that moment.
     """
-    # Tests before have emptied the opcode caches. On the one processor of all nodes, WordPress cannot be compiled in
-    # time while Python starts on seven of them at once.
+    # Tests before have emptied the opcode caches, and one processor cannot compile WordPress on all servers at once.
     for node in cluster.web:
-        cluster.run(node, f"curl --silent --fail --max-time 60 --header 'Host: {BLOG}' http://127.0.0.1/")
-    with Clients(cluster, MIX) as clients, Load(cluster, "/", 0.3, 15, host=BLOG, longest=MIX.longest) as readers:
+        cluster.run(node, f"curl --silent --fail --max-time {COLD_PAGE_S} --header 'Host: {BLOG}' http://127.0.0.1/")
+    with (
+        Clients(cluster, MIX) as clients,
+        Load(cluster, "/", 0.3, COLD_PAGE_S, host=BLOG, longest=MIX.longest) as readers,
+    ):
         with ThreadPoolExecutor(1) as background, download(cluster, leaver):
             run = background.submit(playbook.changes, cluster.engine, inventory, SITE, "--forks=2")
             wait_for(f"the drain of {leaver}", lambda: run.done() or is_drained(cluster, leaver), 600, 1)
         run.result()
         Cluster(inventory).wait_until_healthy()
         clients.keep_on_for(3)
-        assert not [one for one in readers.samples() if one.failed]
+    page = max(readers.samples(), key=lambda one: one.took)
+    print(f"the slowest page of WordPress: {page.took:.1f} s, of {page.server}")
+    assert not [one for one in readers.samples() if one.failed]
     return clients.seen()
 
 

@@ -150,7 +150,7 @@ def serves(cluster: Cluster) -> None:
         LabError: it is not.
     """
     cluster.wait_until_healthy(120)
-    with Load(cluster) as load:
+    with Load(cluster, timeout=PATIENCE_S) as load:
         load.wait_for_requests(REQUESTS)
         load.stop()
         seen = outage.read(load.samples(), PATIENCE_S)

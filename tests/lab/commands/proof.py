@@ -78,7 +78,7 @@ def write(out: Path, result: dict[str, Any]) -> None:
 def _calm(cluster: Cluster) -> Reading:
     """Return what a load on the healthy cluster shows; no request of it may fail."""
     _tell(f"{REQUESTS} requests")
-    with Load(cluster) as load:
+    with Load(cluster, timeout=PATIENCE_S) as load:
         load.wait_for_requests(REQUESTS)
         load.stop()
         reading = outage.read(load.samples(), PATIENCE_S)

@@ -126,5 +126,5 @@ def scene(
     if healthy:
         cluster.wait_until_healthy(DEADLINE_S, master)
     tell(what)
-    with cluster.on_failure_show(*concerned), Watch(cluster) as watch, Load(cluster, _FILE, _RATE) as load:
+    with cluster.on_failure_show(*concerned), Watch(cluster) as watch, Load(cluster, _FILE, _RATE, PATIENCE_S) as load:
         yield Scene(cluster, load, watch)

@@ -26,7 +26,7 @@ from ..cluster import Cluster
 from ..node_program import NodeProgram
 from ..report import wait_for
 from ..settings import IN_NODES
-from .load import PATIENCE_S, Load
+from .load import Load
 
 NEW, KEPT, DOWNLOAD = "new", "kept", "download"
 
@@ -47,15 +47,14 @@ class Mix:
         rate: requests a second for ``path``, each on a new connection, never repeated.
         kept: clients that keep their connections and ask for ``kept_path`` every ``interval`` seconds.
         downloads: clients that read /download.txt again and again, each for 5 to 10 s at the default speed.
-        timeout: of new connections, in seconds. More than where gaps are measured: late is not failed, and how late
-            is said.
+        timeout: of new connections, in seconds, as for Load.
         longest: nobody may forget clients: they end by themselves after so many seconds.
     """
 
     ports: tuple[int, ...] = (80,)
     rate: float = 60
     path: str = "/static.txt"
-    timeout: float = PATIENCE_S
+    timeout: float | None = None
     kept: int = 20
     kept_path: str = "/static.txt"
     interval: float = 0.25

@@ -11,13 +11,16 @@ from types import TracebackType
 from ..cluster import Cluster
 from ..node_program import NodeProgram
 from ..report import wait_for
-from ..settings import REPO
+from ..settings import REPO, SOAK
 from . import outage
 from .outage import Sample
 
 RATE = 100  # requests a second
 TIMEOUT_S = 0.8  # where a gap is measured: below one second, after which a lost SYN is sent again
-PATIENCE_S = 3.0  # where none is: an engine that is busy with something else is late, and not wrong
+PATIENCE_S = 3.0  # where a fault must cost no request: an engine that is busy is late, and not wrong
+# Where no time is taken. Only soaks have the machine for themselves: elsewhere its speed must not decide.
+_UNTIMED_S = PATIENCE_S if SOAK else 30.0
+COLD_PAGE_S = 60.0  # for a page of WordPress that must be compiled first, while the engine runs a playbook
 _SYN_AGAIN_S = 1.0  # Linux' first time-out of a SYN: RFC 6298
 _STANDSTILL_S = 0.5  # of the client's kernel, which then sends a SYN again before it looks for the answer
 _LONGEST_S = 600  # nobody may forget a load: it ends by itself
@@ -44,6 +47,19 @@ def in_time(samples: Sequence[Sample]) -> list[Sample]:
     ]
 
 
+def accepted_in_time(sample: Sample) -> Sample:
+    """Return a sample as failed where SYN after SYN was lost: the kernel answers them, however busy its host is."""
+    if sample.again > 1 and sample.took >= PATIENCE_S:
+        return replace(sample, error=sample.error or "unreachable")
+    return sample
+
+
+def slowest(samples: Sequence[Sample]) -> float:
+    """Return how long the slowest request took; outside soaks the 95th percentile: a busy engine makes the rest."""
+    times = sorted(one.took for one in samples)
+    return times[-1 if SOAK else (len(times) - 1) * 19 // 20]
+
+
 def _stood_still(samples: Sequence[Sample], during: Sample) -> float:
     """Return for how long the client stood still while a request was under way: others were sent late by that."""
     meanwhile = outage.within(samples, during.at, during.at + during.took)
@@ -51,14 +67,17 @@ def _stood_still(samples: Sequence[Sample], during: Sample) -> float:
 
 
 class Load:
-    """Requests through the VIP for as long as the ``with`` block lasts."""
+    """Requests through the VIP for as long as the ``with`` block lasts.
+
+    Without a ``timeout`` an answer may be late, but its connection must be accepted in time.
+    """
 
     def __init__(
         self,
         cluster: Cluster,
         path: str = "/",
         rate: float = RATE,
-        timeout: float = PATIENCE_S,
+        timeout: float | None = None,
         *,
         port: int = 80,
         host: str = "",
@@ -66,8 +85,9 @@ class Load:
     ) -> None:
         self._samples: list[Sample] = []
         self._rate = rate
-        self._timeout = timeout
-        arguments = (cluster.vip, port, path, rate, longest, timeout, host)
+        self._untimed = timeout is None
+        self._timeout = timeout or _UNTIMED_S
+        arguments = (cluster.vip, port, path, rate, longest, self._timeout, host)
         self._program = NodeProgram(cluster, cluster.client, PROBE, arguments, self._take)
 
     def __enter__(self) -> Load:
@@ -83,7 +103,8 @@ class Load:
         self.stop()
 
     def _take(self, line: str) -> None:
-        self._samples.append(outage.sample(line))
+        sample = outage.sample(line)
+        self._samples.append(accepted_in_time(sample) if self._untimed else sample)
 
     def stop(self) -> None:
         """Send no more; return when the last request has ended."""

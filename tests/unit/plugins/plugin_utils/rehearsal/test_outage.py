@@ -7,8 +7,8 @@ from __future__ import annotations
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from lab.measure import outage
-from lab.measure.load import lost
+from lab.measure import load, outage
+from lab.measure.load import accepted_in_time, lost, slowest
 from lab.measure.outage import Sample
 
 TIMEOUT_S = 0.8
@@ -113,6 +113,19 @@ def test_a_syn_that_is_sent_again_was_lost_unless_the_client_stood_still(
 
 def test_a_syn_that_was_answered_with_an_ack_of_the_last_connection_was_not_lost() -> None:
     assert lost([Sample(0, 100, 0, 0.14, 200, "", "web1", 40000, again=1)]) == []
+
+
+@pytest.mark.parametrize(("took", "again", "error"), [(9, 0, ""), (9, 1, ""), (2.1, 2, ""), (3.1, 2, "unreachable")])
+def test_an_answer_may_be_late_and_a_connection_may_not(took: float, again: int, error: str) -> None:
+    assert accepted_in_time(Sample(0, 100, 0, took, 200, "", "web1", 40000, again=again)).error == error
+
+
+@pytest.mark.parametrize(("soak", "slow", "expected"), [(True, 1, 6), (False, 5, 0.1), (False, 6, 6)])
+def test_only_soaks_judge_the_slowest_request_of_all(
+    monkeypatch: pytest.MonkeyPatch, soak: bool, slow: int, expected: float
+) -> None:
+    monkeypatch.setattr(load, "SOAK", soak)
+    assert slowest([Sample(n, n, 0, 6 if n < slow else 0.1, 200, "", "web1", n) for n in range(100)]) == expected
 
 
 patterns = st.text(alphabet="abc-!", max_size=60)
