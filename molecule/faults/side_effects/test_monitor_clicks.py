@@ -12,7 +12,11 @@ from lab.cluster import Cluster
 from lab.measure.clients import DOWNLOAD_NUMBERS, NEW, Clients, Mix
 from lab.measure.monitor_page import SECONDS, View, confirm, weights
 from lab.report import wait_for
+from lab.settings import SOAK
 from playwright.sync_api import expect
+
+# Two monitors that are looked at leave the engine little time for clients, and an action has 4 s.
+MIX = Mix(rate=30, kept=6, downloads=4) if SOAK else Mix(rate=10, kept=2, interval=0.5, downloads=2)
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -28,7 +32,7 @@ def downloads(cluster: Cluster) -> Iterator[None]:
 def test_drain_by_click_and_traffic_moves(look: View, cluster: Cluster, pictures: Path) -> None:
     page = look("")
     web2 = cluster.address("web2")
-    with Clients(cluster, Mix(rate=30, kept=6, downloads=4)) as clients:
+    with Clients(cluster, MIX) as clients:
         dialog = confirm(page, "Drain web2 in web")
         expect(dialog).to_contain_text("lvs1")
         page.screenshot(path=pictures / "monitor-drain.png")
@@ -53,7 +57,7 @@ def test_switchover_and_back_by_click(look: View, cluster: Cluster, expected: li
     # The page's own connection ends with the VIP's move; it makes another.
     expected.append("net::ERR_CONNECTION_RESET")
     page = look("")
-    with Clients(cluster, Mix(rate=30, kept=6, downloads=4)) as clients:
+    with Clients(cluster, MIX) as clients:
         dialog = confirm(page, "Switch over lvs1")
         expect(dialog).to_contain_text("done on 1 of 1")
         dialog.get_by_role("button", name="Close").click()

@@ -23,7 +23,7 @@ BLOG = "blog.example.test"
 RELEASE = "readlink /srv/applications/blog/current"
 # Files at a lower rate, for pages with a session leave little of the engine's one processor, which also runs the
 # playbook, in eight nodes at once.
-MIX = Mix(rate=30, kept=3, kept_path="/", interval=1, downloads=12)
+MIX = Mix(rate=30 if SOAK else 15, kept=3, kept_path="/", interval=1, downloads=12)
 LEFT = (
     "ls -d /etc/systemd/system/ha-web-* /etc/systemd/system/*/ha-web-* /etc/sysctl.d/*ha-web* /usr/local/lib/ha-web"
     " /etc/ha-web-firewall.nft 2>/dev/null;"

@@ -6,6 +6,8 @@ ha_web_reload_in_turn: false
 ha_web_vip: 10.90.1.100
 # Each fault proves that it lets through what the cluster needs.
 ha_web_firewall: true
+# Only what the monitor needs: the others cost idle time, without which adverts are late. Scenario default has them.
+exporter_collectors: []
 monitor_users:
   - {name: olga, role: operator, password: 'turns & "drains": 100%'}
 
