@@ -134,10 +134,10 @@ again: venv ## one test that has failed, its cluster deployed first where it is 
 soak: venv ## repeats, long runs and variants, in parts of about an hour: make soak PART=faults
 	@$(LAB) soak "$(PART)"
 
-test: venv ## everything
+test: venv ## all that must pass before a merge
 	@echo "unit tests and the engine's life, beside each other; each is shown when it has ended"
 	@$(MAKE) --no-print-directory --jobs=2 --output-sync=target unit engine-test
-	@$(LAB) lanes lint integration sanity page-test ee-test
+	@$(LAB) lanes --without=pair lint integration sanity page-test ee-test
 
 newcomer: ## the README's commands in a fresh clone with empty caches, timed (15 minutes)
 	@python3 tests/newcomer.py

@@ -93,7 +93,9 @@ def _again(arguments: Arguments) -> None:
 
 
 def _lanes(arguments: Arguments) -> None:
-    sys.exit(0 if lanes.run(arguments, lanes.scenarios()) else 1)
+    targets = [one for one in arguments if not one.startswith("--without=")]
+    scenarios = [name for name in lanes.scenarios() if f"--without={name}" not in arguments]
+    sys.exit(0 if lanes.run(targets, scenarios) else 1)
 
 
 def _soak(arguments: Arguments) -> None:
@@ -121,7 +123,7 @@ _COMMANDS: dict[str, tuple[str, Callable[[Arguments], None]]] = {
     "shell": ("a shell in NODE", _shell),
     "integration": ("run tests/integration in a container [pytest's arguments]", _integration),
     "again": ("run one test, named as pytest does [SCENARIO]", _again),
-    "lanes": ("run make's TARGETs... and all scenarios, in two lanes where the machine has room", _lanes),
+    "lanes": ("run make's TARGETs... and the scenarios [--without=NAME], in two lanes where there is room", _lanes),
     "soak": ("run a PART of what is too long for every run of the tests", _soak),
     "bench-ipvs": ("large IPVS tables, beside ipvsadm and pyroute2, measured", _bench_ipvs),
     "bench-topology": ("large topologies, from the inventory to keepalived's table, measured", _bench_topology),

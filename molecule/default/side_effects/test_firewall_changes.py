@@ -114,6 +114,7 @@ def ports(cluster: Cluster) -> set[str]:
     return set(re.findall(rf"{cluster.vip} \. 6 \. (\d+)", cluster.run(NODE, LIST)))
 
 
+@pytest.mark.soak
 def test_nothing_closes_before_the_directors_know(cluster: Cluster) -> None:
     moved = {"ha_web_virtual_services": [{"name": "web", "ports": [8080]}]}
     changed(cluster, OPEN, **moved)

@@ -85,6 +85,7 @@ def moment_of(seen: Seen, server: str) -> float:
     return last
 
 
+@pytest.mark.soak
 def test_drain_and_restore(cluster: Cluster) -> None:
     """Of the server that the client's address leads to, where that counts."""
     with clients(cluster, "drain and restore", mix=LONG) as served:
@@ -165,6 +166,7 @@ def test_refused(cluster: Cluster, name: str, arguments: tuple[str, ...], words:
     assert not cluster.unhealthy()
 
 
+@pytest.mark.soak
 def test_switchover_and_back(cluster: Cluster) -> None:
     """The way back is one of a cluster without a host outside, which measures nothing."""
     with clients(cluster, "switchover and back") as served:
