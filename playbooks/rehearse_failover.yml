@@ -48,6 +48,15 @@
         quiet: true
       run_once: true
 
+    - name: Check that the database can do without the director
+      ansible.builtin.include_role:
+        name: lvs.ha_web.mariadb
+        tasks_from: check_quorum
+      vars:
+        packages_installed: {}
+      when: ha_web_rehearsal.kill != 'keepalived' and inventory_hostname == ha_web_rehearsal.director
+        and inventory_hostname in ha_web_topology.groups.database
+
     - name: Check that the report can be written
       run_once: true
       delegate_to: localhost

@@ -47,9 +47,26 @@
 
     - name: Group the hosts to update
       ansible.builtin.group_by:
-        key: ha_web_update_{{ 'routers' if 'keepalived' in __update_roles else 'servers' }}
+        key: ha_web_update_{{ 'routers' if 'keepalived' in __update_roles
+          else 'database' if wanted == 'database' else 'servers' }}
       changed_when: false
       when: inventory_hostname in ha_web_topology.groups[wanted]
+
+- name: Order the members of the database
+  hosts: "{{ ['ha_web_update_database'] | select('in', groups) }}"
+  gather_facts: false
+  tasks:
+    - name: Read the state of all members
+      ansible.builtin.include_role:
+        name: lvs.ha_web.mariadb
+        tasks_from: inspect
+
+    - name: Order the members, the writer last
+      ansible.builtin.add_host:
+        name: "{{ item }}"
+        groups: [ha_web_update_servers]
+      loop: "{{ __mariadb_plan.order | select('in', ansible_play_hosts) }}"
+      changed_when: false
 
 - name: Update servers in batches
   hosts: "{{ ['ha_web_update_servers'] | select('in', groups) }}"
@@ -59,6 +76,12 @@
   tasks:
     - name: Claim the cluster
       ansible.builtin.import_tasks: tasks/claim.yml
+
+    - name: Check that the database can do without the member
+      ansible.builtin.include_role:
+        name: lvs.ha_web.mariadb
+        tasks_from: check_quorum
+      when: "'ha_web_update_database' in group_names"
 
     - name: Drain the server
       ansible.builtin.include_tasks: tasks/drain.yml

@@ -39,6 +39,7 @@ TOOLS: dict[str, tuple[str, ...]] = {
         *(f"roles/keepalived/files/{name}.py" for name in ("reset", "show", "vrrp_guard")),
         *(f"roles/exporter/files/{name}.py" for name in ("disks", "ipvs", "notify", "states", "textfile", "units")),
     ),
+    "mypy mariadb": ("mypy", *map(str, sorted(REPO.glob("roles/mariadb/files/*.py")))),
     "mypy tools": (
         *("mypy", "tests/docsite/build.py", "tests/docsite/check.py"),
         *map(str, sorted(REPO.glob("tests/*.py"))),
@@ -54,9 +55,8 @@ def tool(command: tuple[str, ...]) -> str:
     """Run a tool; return its words when it finds something, else nothing."""
     environment = dict(ENVIRONMENT)
     if command[0] == "mypy":
-        environment["MYPYPATH"] = (
-            f"{REPO}/.collections:{REPO}/tests:{REPO}/roles/monitor/files/service:{REPO}/roles/exporter/files"
-        )
+        folders = ("roles/monitor/files/service", "roles/exporter/files", "roles/mariadb/files")
+        environment["MYPYPATH"] = ":".join(str(REPO / one) for one in (".collections", "tests", *folders))
     done = subprocess.run(command, cwd=REPO, env=environment, capture_output=True, text=True, check=False)
     return (done.stdout + done.stderr).strip() or "failed in silence" if done.returncode else ""
 

@@ -74,6 +74,20 @@
         tasks_from: retire
       tags: [realserver]
 
+    # The kernel first: an interrupted run finds the file again.
+    - name: Reset TCP keepalive to the host's own settings
+      ansible.builtin.shell:
+        cmd: |
+          set -e
+          sysctl --quiet --write {{ key }}_time=7200 {{ key }}_intvl=75 {{ key }}_probes=9
+          rm {{ file }}
+          /lib/systemd/systemd-sysctl --prefix={{ key }}_time --prefix={{ key }}_intvl --prefix={{ key }}_probes
+        removes: "{{ file }}"
+      vars:
+        key: net.ipv4.tcp_keepalive
+        file: /etc/sysctl.d/60-ha-web-database.conf
+      tags: [php]
+
     - name: Remove monitoring
       ansible.builtin.include_role:
         name: lvs.ha_web.{{ item }}

@@ -12,16 +12,22 @@
   ansible.builtin.import_playbook: preflight.yml
 - name: Check storage
   ansible.builtin.import_playbook: storage/check.yml
+- name: Check the database
+  ansible.builtin.import_playbook: database/check.yml
 - name: Open the firewalls
   ansible.builtin.import_playbook: open.yml
 - name: Deploy storage
   ansible.builtin.import_playbook: storage/deploy.yml
+- name: Deploy the database
+  ansible.builtin.import_playbook: database/deploy.yml
 - name: Deploy real servers
   ansible.builtin.import_playbook: web.yml
 - name: Reload web servers
   ansible.builtin.import_playbook: reload.yml
 - name: Deploy directors
   ansible.builtin.import_playbook: directors.yml
+- name: Finish the changes of the database
+  ansible.builtin.import_playbook: database/close.yml
 - name: Remove what is no longer declared
   ansible.builtin.import_playbook: close.yml
 - name: Remove former clients from the exports

@@ -4,10 +4,12 @@
 
 from __future__ import annotations
 
+import posixpath
 import re
 from collections.abc import Mapping
 from typing import Any
 
+from ..module_utils._galera.layout import FIGURES
 from ..module_utils._problems import report
 from ._fields import Problems
 from ._role import Role
@@ -43,19 +45,32 @@ def configure(role: Role, release: str = "") -> dict[str, Any]:
         "daemons": [{"unit": f"prometheus-{name}-exporter", "arguments": words} for name, words in daemons.items()],
         "ports": exporters(node["tiers"]),
         "units": list(dict.fromkeys(unit for tier in node["tiers"] for unit in TIERS[tier].units)),
+        "links": _links(role) if "database" in node["tiers"] else [],
         "scrapers": sorted({*sources, node["management_address"]}),
     }
+
+
+def _links(role: Role) -> list[dict[str, str]]:
+    """Return the links to a database member's folders with textfiles.
+
+    The watcher's file comes and goes with MariaDB, and a link to the file itself would be an error in each scrape.
+    """
+    folders = {"node": role.variable("__exporter_textfiles"), "database": posixpath.dirname(FIGURES)}
+    return [{"path": f"{role.variable('__exporter_links')}/{name}", "src": src} for name, src in folders.items()]
 
 
 def _arguments(role: Role, node: Mapping[str, Any], release: str) -> dict[str, list[str]]:
     """Return the arguments of the exporters that this role installs. Any other is installed by its tier's role."""
     listen = {name: endpoint(node["management_address"], port) for name, port in exporters(node["tiers"]).items()}
     collectors = dict.fromkeys([*role["collectors"], *_REQUIRED, *["ipvs"] * ("directors" in node["tiers"])])
+    # The collector reads all folders that match a pattern.
+    member = "database" in node["tiers"]
+    textfiles = f"{role.variable('__exporter_links')}/*" if member else role.variable("__exporter_textfiles")
     daemons = {
         "node": [
             f"--web.listen-address={listen['node']}",
             "--web.disable-exporter-metrics",
-            f"--collector.textfile.directory={role.variable('__exporter_textfiles')}",
+            f"--collector.textfile.directory={textfiles}",
             f"--collector.filesystem.fs-types-exclude={_NO_FILE_SYSTEMS}",
             "--collector.disable-defaults",
             *(f"--collector.{name}" for name in collectors),

@@ -19,6 +19,7 @@ from ._topology.tiers import INVENTORY_GROUPS
 
 # Of letters that two names share: one is wrong, or two of a long name.
 _ALIKE = 0.9
+_DB = "(db|databases?|mariadb|mysql|galera)"
 # By what we call it, what other roles do, and what people guess.
 _ELSEWHERE = {
     "ha_web_vip": r"(ha_web|keepalived)_(vips?|vip_address|(virtual|floating)_ip(s|_?address)?)",
@@ -31,6 +32,11 @@ _ELSEWHERE = {
     "ha_web_document_root": r"ha_web_(doc_?)?root",
     "ha_web_monitor": r"(ha_web_)?monitor_enabled?",
     "ha_web_firewall": r"(ha_web_)?firewall_enabled?",
+    "ha_web_database_vip": rf"ha_web_({_DB}_(vips?|(virtual_)?ip|address)|vip_{_DB})",
+    "ha_web_database_arbitrator": rf"ha_web_({_DB}_)?(arbitrators?|arbiter|garbd?|witness)",
+    "ha_web_database_users": rf"ha_web_{_DB}_(users?|password)",
+    "ha_web_databases": rf"ha_web_({_DB}|dbs|{_DB}_(names?|databases))",
+    "mariadb_settings": rf"ha_web_{_DB}_(settings|options|config)",
     "keepalived_interface": r"ha_web_(vip_)?interface",
     "keepalived_priority": r"ha_web_(priority|master)|keepalived_(state|role)",
     "nginx_sites": r"nginx_(vhosts|server_names?|ssl_certificate)|ha_web_(tls|ssl|https|domain)",

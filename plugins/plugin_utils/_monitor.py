@@ -18,6 +18,7 @@ from . import _certificates
 from ._fields import Entry, Problems, ip, mappings, quote, quote_name
 from ._inventory import plain
 from ._role import Role
+from ._topology.database.tier import ROUTER
 from ._topology.model import endpoint
 from ._topology.tiers import NODE_EXPORTER
 
@@ -218,6 +219,9 @@ def configuration(
     users = values["users"] or [{"name": FIRST_USER, "role": "operator"}]
     directors = [one["name"] for one in topology["directors"]]
     tiers = {one["name"]: one for one in topology["tiers"]}
+    database = topology["database"]
+    if database["members"]:
+        tiers, groups = _with_database(topology, tiers, groups)
     return {
         "node": node,
         "page": node in monitor["hosts"],
@@ -245,6 +249,7 @@ def configuration(
         "services": _services(topology["virtual_services"]),
         "standby_file": topology["standby_file"],
         "shares": [{"path": one["mount"], "server": one["server"]} for one in topology["shares"]],
+        **({"database_vip": database["vip"]} if database["members"] else {}),
         # Of all exporters. During an upgrade the previous release's service reads this key too.
         "web_ports": NODE_EXPORTER | {name: port for one in tiers.values() for name, port in one["exporters"].items()},
         "events_file": "/var/lib/ha-web-exporter/events.jsonl",
@@ -255,6 +260,16 @@ def configuration(
         "peers_file": "/etc/ha-web-monitor/peers.pem",
         "prometheus": "http://127.0.0.1:9090",
     }
+
+
+def _with_database(
+    topology: Mapping[str, Any], tiers: dict[str, Any], groups: Mapping[str, Sequence[str]]
+) -> tuple[dict[str, Any], Mapping[str, Sequence[str]]]:
+    """Return tiers and groups in which the database's virtual router, and its keepalived, belong to the database."""
+    others = {host for one in topology["virtual_routers"] if one["name"] != ROUTER for host in one["members"]}
+    database = {**tiers["database"], "units": [*tiers["database"]["units"], "keepalived"]}
+    routers = [host for host in groups.get("routers", ()) if host in others]
+    return {**tiers, "database": database}, {**groups, "routers": routers}
 
 
 def hosts(topology: Mapping[str, Any], node: str, names: Iterable[str]) -> list[str]:

@@ -38,6 +38,8 @@ class Application:
     warm: list[str] = field(default_factory=list)
     keep: int = 3
     sessions: bool = False
+    # The name of its database, and of its user there.
+    database: str = ""
     extensions: list[str] = field(default_factory=list)
     # Of its virtual host and its pool of PHP, and of the topology.
     user: str = ""

@@ -11,11 +11,12 @@ from typing import Any
 from ...module_utils._application.model import GATES, HOMES, Application, is_below
 from .._apache.hosts import SERVER_NAME
 from .._fields import Entry, Problems, entries, quote, quote_name
+from .._mariadb.accounts import usable
 
 VARIABLE = "ha_web_applications"
 KEYS = (
     *("name", "kind", "source", "ref", "server_names", "public", "front_controller", "shared", "local", "files"),
-    *("once", "once_back", "once_timeout", "hold", "warm", "keep", "sessions"),
+    *("once", "once_back", "once_timeout", "hold", "warm", "keep", "sessions", "database"),
 )
 _LISTS = ("server_names", "shared", "local", "hold", "warm")
 # WordPress ends with status 0 whatever has gone wrong. To AJAX it says why without a page around it.
@@ -40,7 +41,6 @@ KINDS: dict[str, dict[str, Any]] = {
         "sessions": False,
     },
 }
-_EXTENSIONS = {"wordpress": ["mysql"]}
 _INSIDE = re.compile(r"((?!\.{1,2}/)[A-Za-z0-9_.-]+/)+")
 _PATH = re.compile(r"/[A-Za-z0-9_./-]*")
 _PAGE = re.compile(r"/[!-~]*")
@@ -80,6 +80,7 @@ def _application(name: str, entry: Entry) -> Application:
     }
     once, back = _command(entry, "once"), _command(entry, "once_back")
     entry.values = {"hold": ["/"] if once or back else [], "warm": ["/"], **entry.values}
+    database = _database(name, entry)
     one = Application(
         name=name,
         home=f"{HOMES}/{name}",
@@ -99,7 +100,8 @@ def _application(name: str, entry: Entry) -> Application:
         warm=entry.words("warm", _PAGE, "the path of a URL", "Write /shop?page=2."),
         keep=entry.integer("keep", (2, 100), Application.keep),
         sessions=entry.boolean("sessions", True),
-        extensions=_EXTENSIONS.get(kind, []),
+        database=database,
+        extensions=["mysql"] if database or kind == "wordpress" else [],
     )
     for outer, inner in combinations(sorted([*one.shared, *one.local, *one.files]), 2):
         if is_below(inner, outer):
@@ -109,6 +111,22 @@ def _application(name: str, entry: Entry) -> Application:
         if is_below(public, path):
             entry.problem(f"{path} holds the document root: no release would change it.", "Name folders inside it.")
     return one
+
+
+def _database(name: str, entry: Entry) -> str:
+    """With true it is called as the application."""
+    value = entry.get("database", False)
+    if not isinstance(value, (str, int)):
+        entry.problem(
+            "database is neither true nor a name.",
+            "Write database: true, and ${DB_PASSWORD} and the like in files. A database elsewhere needs no such key.",
+        )
+        return ""
+    word = str(value).strip()
+    if word.lower() in ("", "false", "no", "off", "0", "none"):
+        return ""
+    wanted = name.replace(".", "_") if word.lower() in ("true", "yes", "on", "1") else word
+    return wanted if wanted and usable(entry, "its database", wanted, "Give the key database another name") else ""
 
 
 def _source(entry: Entry) -> str:

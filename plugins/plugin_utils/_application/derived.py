@@ -8,18 +8,21 @@ Invalid values of those variables are passed on unchanged, for their roles to re
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
 from ...module_utils._application.model import MARK, Application, is_below
 from ...module_utils._users import WEB_USER
 from .._fields import Problems
+from .._mariadb.accounts import derived_password
 from .._php.pools import SHARED_SESSIONS, SOCKET
 from .declaration import VARIABLE, read
 
 Applications = Sequence[Application]
 _SESSIONS_SHARE = {"name": "shared"}
+_DATABASE = re.compile(r"\$\{DB_(HOST|NAME|USER|PASSWORD)\}")
+_LIKE_DATABASE = re.compile(r"\$\{(DB_\w+)\}", re.IGNORECASE)
 # Laravel's releases have a link to it in their document root, called storage.
 _LARAVEL_UPLOADS = "storage/app/public"
 
@@ -114,6 +117,31 @@ def placed(one: Application, hosts: Any, pools: Any, mounts: Mapping[str, str]) 
         env={key: str(value) for owner in (pool, host) for key, value in (owner.get("env") or {}).items()},
         mounts={path: mounts[one.share(path)] for path in one.shared},
     )
+
+
+def with_database(one: Application, vip: str, secret: str) -> Application:
+    """Return it with ${DB_HOST}, ${DB_NAME}, ${DB_USER} and ${DB_PASSWORD} filled into its files."""
+    if not one.database:
+        return one
+    name = one.database
+    values = {"HOST": vip, "NAME": name, "USER": name, "PASSWORD": derived_password(secret, name)}
+    return replace(one, files={path: _DATABASE.sub(lambda x: values[x[1]], text) for path, text in one.files.items()})
+
+
+def database_doubts(one: Application) -> Iterator[str]:
+    """Yield warnings. Shells and .env files have such variables of their own; PHP's single quotes have none."""
+    if one.database and not any("${DB_PASSWORD}" in text for text in one.files.values()):
+        yield "none of its files has ${DB_PASSWORD}, so it cannot log in to its database. Write that into one."
+    for path, text in one.files.items():
+        used = dict.fromkeys(_LIKE_DATABASE.findall(text))
+        if one.database:
+            known = "${DB_HOST}, ${DB_NAME}, ${DB_USER} and ${DB_PASSWORD}"
+            for name in used:
+                defined = re.search(rf"\b{name}=(?![\"']?\$\{{{name}\}})", text)
+                if not defined and not _DATABASE.fullmatch(f"${{{name}}}"):
+                    yield f"${{{name}}} in {path} is not filled in. Known are {known}."
+        elif path.endswith(".php") and (quoted := re.search(f"'({_DATABASE.pattern})'", text)):
+            yield f"{quoted[1]} in {path} is not filled in. Write database: true, or the value itself."
 
 
 def _in_release(one: Application, paths: Sequence[str]) -> list[str]:

@@ -9,7 +9,7 @@ from dataclasses import asdict
 from typing import Any
 
 from .._role import Role
-from .derived import placed, session_store
+from .derived import placed, session_store, with_database
 
 
 def configure(role: Role) -> dict[str, Any]:
@@ -18,8 +18,12 @@ def configure(role: Role) -> dict[str, Any]:
     mounts = {share["name"]: share["mount"] for share in role.topology.get("shares", ())}
     wanted = [one for one in role.applications if not names or one.name in names]
     chosen = [placed(one, hosts, pools, mounts) for one in wanted] if role.topology else []
+    secret = role.variable("__mariadb_secrets", {}).get("secret")
+    if secret:
+        chosen = [with_database(one, role.topology["database"]["vip"], secret) for one in chosen]
     return {
         "errors": "",
+        "databases": [one.database for one in wanted if one.database],
         "declared": [one.name for one in role.applications],
         "sessions": session_store([one["path"] for one in role.node.get("mounts", [])], role.applications),
         "chosen": json.dumps({one.name: asdict(one) for one in chosen}),

@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 
 from ...module_utils._problems import Problem, report
 from .._application import derived
-from .._fields import Problems
+from .._fields import Problems, whole
 from .._inventory import plain
 from .._role import Role
 from .pools import OBSOLETE, ini, read, unknown_packages
@@ -36,6 +36,7 @@ def configure(role: Role, version: str = "", available: Sequence[str] = ()) -> d
         "packages": [*packages, "msmtp"] if role.defines("ha_web_mail_relay") else packages,
         "settings": values["settings"],
         "store": store,
+        "uses_database": _uses_database(role),
         "pools": [asdict(pool) for pool in pools],
         "identities": [{key: getattr(pool, key) for key in _IDENTITY} for pool in pools],
         "has_secrets": "password" in sessions or any(key[:4] == "env[" for pool in pools for key in pool.directives),
@@ -62,7 +63,13 @@ def variables(role: Role) -> dict[str, Any]:
     """Return the role's variables, with what the cluster's variables and the applications add to them."""
     values = {**role, **{key: role.variable(f"ha_web_{key}") for key in ("upload_size", "request_time", "mail_relay")}}
     if isinstance(values["settings"], dict):
-        values["settings"] = {**_cluster_settings(values), **values["settings"]}
+        # PHP would wait for a silent database for a day.
+        patience = {"mysqlnd.net_read_timeout": max(300, whole(values["request_time"]) or 0)}
+        values["settings"] = {
+            **_cluster_settings(values),
+            **(patience if _uses_database(role) else {}),
+            **values["settings"],
+        }
     extensions = derived.extensions(values["extensions"], role.applications)
     return {**values, "extensions": extensions}
 
@@ -83,6 +90,11 @@ def php_pools(values: Mapping[str, Any]) -> list[dict[str, Any]]:
 
 def php_settings(settings: Mapping[str, Any]) -> dict[str, str]:
     return {name: ini(value) for name, value in plain(settings).items()}
+
+
+def _uses_database(role: Role) -> bool:
+    users = role.topology.get("database", {}).get("users", ())
+    return any(address in user["clients"] for user in users for address in role.node.get("addresses", ()))
 
 
 def _errors(defined: Iterable[str], problems: Sequence[Problem]) -> str:

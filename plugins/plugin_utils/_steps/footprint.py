@@ -20,8 +20,13 @@ from .model import Step, steps, unit
 # Files and units with such names are ours alone. Of all others, a copy or the state is recorded.
 _OURS = re.compile("ha[-_]web")
 _UNITS = "/etc/systemd/system"
-# Kernel parameters that are 1 where nobody sets them; all others of the roles are 0.
-_ON = ("conn_reuse_mode", "leases-enable", "pmtu_disc", "send_redirects")
+# Kernel parameters where nobody sets them, by the last part of their names; all others of the roles are 0.
+_DEFAULTS = {
+    **dict.fromkeys(("conn_reuse_mode", "leases-enable", "pmtu_disc", "send_redirects"), "1"),
+    "tcp_keepalive_time": "7200",
+    "tcp_keepalive_intvl": "75",
+    "tcp_keepalive_probes": "9",
+}
 
 
 def footprint(role: Mapping[str, Any], declared: Sequence[Step]) -> dict[str, Any]:
@@ -36,10 +41,11 @@ def footprint(role: Mapping[str, Any], declared: Sequence[Step]) -> dict[str, An
         if not (covered or own_unit or name in SHARED or name in role.get(key, ())):
             found.setdefault(key, []).append(name)
     parameters = [name for step in made if step.kind == "sysctl" for name in step.arguments["values"]]
+    defaults = {name: _DEFAULTS.get(re.split("[./]", name)[-1], "0") for name in parameters}
     return {
         **role,
         **{key: [*names, *role.get(key, ())] for key, names in found.items()},
-        "sysctl": {**{name: str(int(name.endswith(_ON))) for name in parameters}, **role.get("sysctl", {})},
+        "sysctl": {**defaults, **role.get("sysctl", {})},
     }
 
 

@@ -8,6 +8,7 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from .clusters import Groups, clusters, overlaps, without_web
+from .database import tier as database
 from .declared.inventory import Inventory, Reader
 from .derived.topology import derive
 from .model import Topology, TopologyError
@@ -15,7 +16,7 @@ from .rules.validation import validate
 from .storage import tier as storage
 
 # The tiers that have a package of their own. Directors and web servers are the topology itself.
-_PACKAGES = (storage,)
+_PACKAGES = (storage, database)
 
 
 def build(inventory: Inventory) -> Topology:

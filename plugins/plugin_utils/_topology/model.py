@@ -16,6 +16,7 @@ from typing import Any
 
 from ...module_utils._ipvs.model import ENGINES, SCHEDULERS, SECONDS, THRESHOLDS, WEIGHTS
 from ...module_utils._problems import Problem, report
+from .._mariadb.accounts import Schema
 from .tiers import Tier
 
 FAMILIES = ("ipv4", "ipv6")
@@ -552,6 +553,27 @@ class Share:
 
 
 @dataclass(frozen=True)
+class DatabaseUser:
+    """Its clients are addresses and networks. The password is no part of the topology."""
+
+    name: str
+    databases: list[str]
+    privileges: list[str]
+    clients: list[str]
+
+
+@dataclass
+class Database:
+    """Members and arbitrators have their addresses by their names."""
+
+    vip: str = ""
+    members: dict[str, str] = field(default_factory=dict)
+    arbitrators: dict[str, str] = field(default_factory=dict)
+    databases: list[Schema] = field(default_factory=list)
+    users: list[DatabaseUser] = field(default_factory=list)
+
+
+@dataclass(frozen=True)
 class Monitor:
     """The Graphic Monitor: the hosts that have its page; addresses are all from which nodes are looked at."""
 
@@ -630,6 +652,7 @@ class Topology:
     warnings: list[str]
     tiers: list[Tier]
     groups: dict[str, list[str]]
+    database: Database = field(default_factory=Database)
     # Empty for the only one of an inventory.
     cluster: str = ""
 

@@ -42,6 +42,10 @@ TIERS = {
         Tier("servers", "ha_web_servers", "Other real servers", ["nfs", "realserver"]),
         # No group of the inventory either: virtual routers name these hosts, and they are no directors.
         Tier("routers", "ha_web_routers", "Hosts of virtual routers", ["keepalived"], ["keepalived"]),
+        # The host that ha_web_database_arbitrator names. It goes first, so that a member is the last to leave.
+        Tier("arbitrator", "ha_web_arbitrator", "Arbitrator of the database", ["garbd"], ["ha-web-garbd"]),
+        # The group database, if it has a VIP.
+        Tier("database", "ha_web_database", "Database", ["mariadb"], ["mariadb", "ha-web-database-watcher"]),
         Tier("storage", "storage", "Storage", ["nfs"], ["nfs-server"]),
         Tier("monitor", "monitor", "Monitor", []),
     )

@@ -1,6 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
+- name: Load the secret of the applications' database passwords
+  ansible.builtin.include_role:
+    name: lvs.ha_web.mariadb
+    tasks_from: secrets
+  vars:
+    __mariadb_askers: "{{ ha_web_topology.groups.web }}"
+  when: __application_config.databases | length > 0
+
 - name: Read the installed releases
   lvs.ha_web.release: &look
     step: look

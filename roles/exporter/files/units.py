@@ -33,20 +33,22 @@ class Units:
     def metrics(self, now: float) -> str:
         """Return the state of each unit that is in use."""
         found = self._in_use()
-        inactive = [pattern for pattern, (_name, active) in found.items() if not active]
+        inactive = [pattern for pattern, (_name, active, _activating) in found.items() if not active]
         booting = inactive and self._ask("is-system-running").strip() in ("initializing", "starting", "stopping")
         self.inactive_since = {one: now if booting else self.inactive_since.get(one, now) for one in inactive}
         samples = []
-        for pattern, (name, active) in found.items():
+        for pattern, (name, active, _activating) in found.items():
             state = "running" if active else "starting" if now - self.inactive_since[pattern] < GRACE_S else "stopped"
             samples.append(({"pattern": pattern, "unit": name, "state": state}, 1))
-        return metric("ha_web_unit_state", "gauge", "The state of a unit that the node's tiers need.", samples)
+        states = metric("ha_web_unit_state", "gauge", "The state of a unit that the node's tiers need.", samples)
+        busy = [({"unit": name}, 1) for name, _active, activating in found.values() if activating]
+        return states + metric("ha_web_unit_activating", "gauge", "A unit whose program runs and is not ready.", busy)
 
-    def _in_use(self) -> dict[str, tuple[str, bool]]:
+    def _in_use(self) -> dict[str, tuple[str, bool, bool]]:
         if not self._globs:
             return {}
-        shown = self._ask("show", "--property=Id,Names,UnitFileState,ActiveState", "--", *self._globs.values())
-        found: dict[str, tuple[str, bool]] = {}
+        shown = self._ask("show", "--property=Id,Names,UnitFileState,ActiveState,SubState", "--", *self._globs.values())
+        found: dict[str, tuple[str, bool, bool]] = {}
         for block in shown.split("\n\n"):
             unit = dict(line.split("=", 1) for line in block.splitlines() if "=" in line)
             active = unit.get("ActiveState") in ("active", "reloading", "refreshing")
@@ -55,5 +57,5 @@ class Units:
                 continue
             for pattern, glob in self._globs.items():
                 if any(fnmatchcase(name, glob) for name in unit["Names"].split()) and (active or pattern not in found):
-                    found[pattern] = (unit["Id"].removesuffix(".service"), active)
+                    found[pattern] = (unit["Id"].removesuffix(".service"), active, unit.get("SubState") == "start")
         return found

@@ -6,6 +6,11 @@ __exporter_steps_of_all:
   - apt:
       name: "{{ __exporter_config.daemons | map(attribute='unit') + (['openssl'] if __exporter_certified else []) }}"
   - apt: {name: [python3]}
+  - file: {path: "{item}", state: directory}
+    each: ["{{ __exporter_links | dirname }}", "{{ __exporter_links }}"]
+    when: "{{ __exporter_config.links | length > 0 }}"
+  - file: {path: "{item[path]}", src: "{item[src]}", state: link, force: true, follow: false}
+    each: "{{ __exporter_config.links }}"
   # They listen at the management address alone.
   - file: {path: "/etc/systemd/system/{item[unit]}.service.d", state: directory}
     each: "{{ __exporter_config.daemons }}"
@@ -92,6 +97,7 @@ __exporter_cache: "{{ __exporter_fact.stdout | default('{}') | from_json }}"
 __exporter_readers: [ha-web-notify, ha-web-ipvs-reader]
 __exporter_user: ha-web-exporter
 __exporter_textfiles: /var/lib/prometheus/node-exporter
+__exporter_links: /etc/ha-web-exporter/textfiles
 __exporter_programs: /usr/lib/ha-web-exporter
 __exporter_configuration: /etc/ha-web-exporter/director.json
 __exporter_state: /var/lib/ha-web-exporter

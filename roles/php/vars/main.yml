@@ -35,6 +35,12 @@ __php_steps:
         dest: "{{ __php_directory }}/conf.d/90-ha-web.ini"
         validate: "{{ __php_command }} -n -r 'exit(parse_ini_file($argv[1]) === false ? 1 : 0);' %s"
       read_by: "{{ __php_service_name }}"
+    # A request that waits for a lost writer learns so from the new one, by a probe. With the most probes that
+    # Linux allows, other connections still outlast six minutes of silence.
+    - sysctl:
+        sysctl_file: /etc/sysctl.d/60-ha-web-database.conf
+        values: {net.ipv4.tcp_keepalive_time: 3, net.ipv4.tcp_keepalive_intvl: 3, net.ipv4.tcp_keepalive_probes: 127}
+      when: "{{ __php_config.uses_database }}"
     - template: {src: logrotate.j2, dest: /etc/logrotate.d/ha-web-php}
     # It removes old sessions from shared storage.
     - template: {src: "sessions.{item}.j2", dest: "/etc/systemd/system/ha-web-php-sessions.{item}"}

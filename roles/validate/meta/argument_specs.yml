@@ -52,6 +52,27 @@ argument_specs:
           - A router with C(hosts) runs on these and carries no service. The default routers stay beside such ones.
         type: list
         elements: dict
+      ha_web_database_vip:
+        description:
+          - A free IPv4 address. With it the hosts of the group C(database) run MariaDB with Galera, and the writer
+            among them has this address.
+          - V(false) leaves the group alone, without a warning.
+        type: raw
+      ha_web_database_arbitrator:
+        description: A host outside the group C(database) that votes, if the group has an even number of hosts.
+        type: str
+      ha_web_databases:
+        description:
+          - Databases besides those of applications, each a name or a mapping of C(name) and C(collation).
+          - None is ever dropped.
+        type: list
+        elements: raw
+      ha_web_database_users:
+        description:
+          - Users besides those of applications, a list of mappings with C(name) and C(password).
+          - C(databases) defaults to the one of its name, C(privileges) to C(ALL), C(clients) to the group C(web).
+        type: list
+        elements: dict
       ha_web_sync_groups:
         description: Virtual routers that stay on one director, a list of mappings with C(name) and C(routers).
         type: list

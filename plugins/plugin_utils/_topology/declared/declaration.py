@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 
+from ..database.declared import DeclaredDatabase
 from ..model import FailoverMail, LvsTimeouts, NotifyFifo, Script, SyncDaemon, TrackFile, TrackProcess, Vip, family
 from ..storage.declared import DeclaredShare
 from ..tiers import TIERS
@@ -61,6 +62,7 @@ class Declaration:
     lvs_timeouts: LvsTimeouts = field(default_factory=LvsTimeouts)
     share_root: str = ""
     shares: list[DeclaredShare] = field(default_factory=list)
+    database: DeclaredDatabase = field(default_factory=DeclaredDatabase)
     # Of the opcode cache's control page; 0 where there is none.
     eaccelerator_port: int = 0
     # The Graphic Monitor: the hosts that have its page; management addresses that differ from the others.
@@ -89,6 +91,7 @@ class Declaration:
         """The hosts of each tier."""
         routers = dict.fromkeys(host for router in self.routers for host in router.hosts if host not in self.directors)
         hosts = {**self.groups, "servers": self.other_servers(), "routers": list(routers)}
+        hosts |= {"database": self.database.members, "arbitrator": self.database.arbitrators}
         return {name: hosts[name] for name in TIERS}
 
     def tiers_by_host(self) -> dict[str, list[str]]:

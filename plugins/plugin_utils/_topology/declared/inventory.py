@@ -93,6 +93,7 @@ class Reader:
         # Those that cluster-wide variables are read from.
         self._members: list[str] = []
         self._tier_routers: list[tuple[str, Entry]] = []
+        self._vrid, self._interval = DEFAULT_VRID, DEFAULT_ADVERT_INTERVAL
         self._known_address = replace(inventory, read=self._read).address
         self.hosts = Hosts(inventory.groups, self._known_address)
 
@@ -107,9 +108,9 @@ class Reader:
             other_groups=[name for name, hosts in groups.items() if hosts and name not in _GROUPS],
         )
         self._monitor(declared)
-        vrid = self._integer("ha_web_vrid", VRIDS, DEFAULT_VRID)
+        self._vrid = self._integer("ha_web_vrid", VRIDS, DEFAULT_VRID)
         item = "ha_web_advert_interval"
-        interval = advert_interval(self.found, item, {"": self.shared(item)}, DEFAULT_ADVERT_INTERVAL)
+        self._interval = advert_interval(self.found, item, {"": self.shared(item)}, DEFAULT_ADVERT_INTERVAL)
         for place, name in enumerate(declared.directors):
             declared.priorities[name] = self._priority(name, place)
         vip = self._vip()
@@ -120,7 +121,7 @@ class Reader:
         declared.eaccelerator_port = self._integer("ha_web_eaccelerator_port", (0, PORTS[1]), 0, declared.web)
         for read in tiers:
             read(self, declared)
-        self._routers(declared, vrid, interval)
+        self._routers(declared)
         self._addresses(declared)
         self._watched(declared)
         self._of_roles(declared)
@@ -325,21 +326,24 @@ class Reader:
             return None
         return str(alone) if self.found.literal("ha_web_vip", with_port(alone)[0]) else ""
 
-    def add_router(self, item: str, name: str, values: Mapping[str, Any]) -> None:
+    def add_router(self, item: str, name: str, values: Mapping[str, Any], least_interval: float = 0) -> None:
         """For a tier's ``read``: add a virtual router, with ``hosts`` and other keys of ha_web_virtual_routers.
 
         Errors name ``item``. What the router tracks, the tier adds to ``scripts`` and the like of the declaration.
         """
-        self._tier_routers.append((name, Entry(self.found, item, dict(values), ROUTER_KEYS)))
+        # Below the VRIDs of the user's routers, so that adding one shifts none of the others.
+        vrid = default_vrid(self._vrid, -1 - len(self._tier_routers), own_hosts=True)
+        values = {"vrid": vrid, "advert_interval": max(least_interval, self._interval), **values}
+        self._tier_routers.append((name, Entry(self.found, item, values, ROUTER_KEYS)))
 
-    def _routers(self, declared: Declaration, vrid: int, interval: float) -> None:
+    def _routers(self, declared: Declaration) -> None:
         """Those of the directors come first."""
-        value = self.shared("ha_web_virtual_routers")
+        vrid, value = self._vrid, self.shared("ha_web_virtual_routers")
         written = router_entries(self.found, value)
-        read = partial(read_router, services=declared.services, interval=interval)
+        read = partial(read_router, services=declared.services, interval=self._interval)
         routers: list[DeclaredRouter] = []
         own: list[DeclaredRouter] = []
-        for name, entry in [*self._tier_routers, *written]:
+        for name, entry in [*written, *self._tier_routers]:
             hosts = read_hosts(entry, self.hosts) if "hosts" in entry else declared.directors
             own_hosts = "hosts" in entry and not (set(hosts) == set(declared.directors) and _balances(declared, entry))
             kind = own if own_hosts else routers

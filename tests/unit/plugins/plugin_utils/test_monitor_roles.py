@@ -14,6 +14,7 @@ from ansible_collections.lvs.ha_web.plugins.plugin_utils import _exporter, _moni
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._role import Role, role_file
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from unit.support.certificates import KEY_TEXT, certificate
+from unit.support.monitor_examples import with_database
 from unit.support.topology_inventories import short
 
 KEPT = {"secret": "a" * 64, "hash": "$6$h", "password": ""}
@@ -44,6 +45,21 @@ def test_exporters_of_a_web_server() -> None:
     assert nginx["arguments"] == ["--web.listen-address=192.0.2.21:9113", "--nginx.scrape-uri=unix:/s:/status"]
     assert made["scrapers"] == ["192.0.2.11", "192.0.2.12", "192.0.2.21"]
     assert made["units"] == ["php*-fpm", "apache2", "nginx"]
+
+
+def test_only_members_of_the_database_read_its_folder() -> None:
+    topology = with_database("db1")
+    member, other = (
+        _exporter.configure(role("exporter", one, ha_web_topology=topology), "12") for one in ("db1", "web1")
+    )
+    assert "--collector.textfile.directory=/etc/ha-web-exporter/textfiles/*" in member["daemons"][0]["arguments"]
+    assert member["links"] == [
+        {"path": "/etc/ha-web-exporter/textfiles/node", "src": "/var/lib/prometheus/node-exporter"},
+        {"path": "/etc/ha-web-exporter/textfiles/database", "src": "/run/ha-web-database"},
+    ]
+    assert member["units"] == ["keepalived", "mariadb", "ha-web-database-watcher"]
+    assert "--collector.textfile.directory=/var/lib/prometheus/node-exporter" in other["daemons"][0]["arguments"]
+    assert other["links"] == []
 
 
 def test_exporters_refuse_a_stranger_and_a_weak_secret() -> None:

@@ -50,6 +50,12 @@ def test_a_lasting_state(pattern: str, units: list[str], expected: dict[str, str
     assert states(watched, GRACE_S) == expected
 
 
+@pytest.mark.parametrize(("substate", "expected"), [("start", True), ("auto-restart", False)])
+def test_a_slow_start_is_told_from_a_crash(substate: str, expected: bool) -> None:
+    watched = Units(["mariadb"], Systemd([f"{shown('mariadb', 'activating')}SubState={substate}\n"]))
+    assert ('ha_web_unit_activating{unit="mariadb"} 1' in watched.metrics(0)) == expected
+
+
 def test_restarts_are_no_fault() -> None:
     systemd = Systemd([])
     watched = Units(["nginx"], systemd)

@@ -130,7 +130,7 @@ def test_short_form_states_everything() -> None:
     }
     topology = build(short()).as_dict()
     tiers = [tier["name"] for tier in topology.pop("tiers")]
-    assert tiers == ["directors", "web", "servers", "routers", "storage", "monitor"]
+    assert tiers == ["directors", "web", "servers", "routers", "arbitrator", "database", "storage", "monitor"]
     assert topology == {
         "directors": [
             {
@@ -354,7 +354,9 @@ def test_short_form_states_everything() -> None:
             "directors": ["lvs1", "lvs2"],
             "web": ["web1", "web2"],
             **{name: [] for name in ("servers", "routers", "storage", "monitor", "retired", "outside")},
+            **{name: [] for name in ("database", "arbitrator")},
         },
+        "database": {"vip": "", "members": {}, "arbitrators": {}, "databases": [], "users": []},
         "summary": [
             "web   192.0.2.100:80   DR wlc   web1 web2   check http /health   failover bound 0.33 s"
             "   ejection about 1.2 s (silent server 3.2 s)",

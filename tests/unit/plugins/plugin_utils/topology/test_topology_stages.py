@@ -20,12 +20,13 @@ MAY_IMPORT = {
     "tiers": set(),
     "model": {"tiers"},
     # Of a tier's package only the record of what it declares.
-    "declared": {"declared", "model", "tiers", "storage"},
+    "declared": {"declared", "model", "tiers", "storage", "database"},
     "rules": {"rules", "declared", "model", "tiers"},
     "derived": {"derived", "declared", "model", "tiers"},
     "storage": {"storage", "declared", "rules", "derived", "model"},
+    "database": {"database", "declared", "rules", "derived", "model"},
     "clusters": {"declared", "model", "tiers"},
-    "build": {"clusters", "declared", "rules", "derived", "model", "storage"},
+    "build": {"clusters", "declared", "rules", "derived", "model", "storage", "database"},
 }
 
 

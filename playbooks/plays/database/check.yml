@@ -1,0 +1,60 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+- name: Find the former hosts and the clients of the database
+  hosts: "{{ groups | lvs.ha_web.cluster_groups(retired=true) }}"
+  gather_facts: false
+  tags: [mariadb]
+  tasks:
+    - name: Look for files of the database
+      ansible.builtin.find:
+        paths: [/etc, /etc/sysctl.d]
+        patterns: [ha-web-database, ha-web-garbd, 60-ha-web-database.conf]
+        file_type: any
+      register: ha_web_database_traces
+
+    - name: Group the hosts that leave the database
+      ansible.builtin.group_by:
+        key: ha_web_former_{{ item.tier }}
+      loop: "{{ traces | selectattr('path', 'in', ha_web_database_traces.files | map(attribute='path'))
+        | rejectattr('tier', 'in', ha_web_topology.nodes[inventory_hostname].tiers | default([])) }}"
+      vars:
+        traces: [{tier: database, path: /etc/ha-web-database}, {tier: arbitrator, path: /etc/ha-web-garbd}]
+      changed_when: false
+
+- name: Check the database
+  hosts: "{{ ['ha_web_database', 'ha_web_former_database'] | select('in', groups) }}"
+  gather_facts: false
+  any_errors_fatal: true
+  tags: [mariadb]
+  tasks:
+    - name: Check that a database that goes is meant to
+      ansible.builtin.assert:
+        that: ha_web_database_vip is defined
+        fail_msg: >-
+          {{ inventory_hostname }} is a member of a database, and ha_web_database_vip is not set. Nothing was changed.
+          Set it again, or to false to stop the database.
+        quiet: true
+      when: ha_web_topology.database.members | length == 0
+
+    - name: Read the state of a former member
+      lvs.ha_web.galera_info:
+        host: "{{ inventory_hostname }}"
+      register: ha_web_former_member
+      when: "'ha_web_former_database' in group_names"
+
+    - name: Check the members
+      ansible.builtin.include_role:
+        name: lvs.ha_web.mariadb
+        tasks_from: preflight
+        apply: {tags: [mariadb]}
+      vars:
+        # Skips the role packages, which may install something.
+        packages_installed: {}
+        own: "{{ ha_web_topology.groups.all + ha_web_topology.groups.retired }}"
+        __mariadb_leaving: "{{ groups['ha_web_former_database'] | default([]) | select('in', own)
+          | map('extract', hostvars, 'ha_web_former_member') | map(attribute='address', default='') }}"
+        __mariadb_clients: "{{ ha_web_topology.groups.web | map('extract', hostvars)
+          | selectattr('ha_web_database_traces.files', 'defined') | selectattr('ha_web_database_traces.files', 'search',
+          '60-ha-web') | map(attribute='inventory_hostname') }}"
+      when: "'ha_web_database' in group_names"

@@ -1,0 +1,35 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Where a member of the database keeps things, and its ports."""
+
+from __future__ import annotations
+
+CLIENT_PORT = 3306
+# Replication, transfer of the transactions that a member has missed (IST), and of all data (SST).
+MEMBER_PORTS = (4567, 4568, 4444)
+
+DATA = "/var/lib/mysql"
+SOCKET = "/run/mysqld/mysqld.sock"
+FOLDER = "/etc/ha-web-database"
+RUN = "/run/ha-web-database"
+# What the programs of a member know of the cluster.
+MEMBER = f"{FOLDER}/member.json"
+SECRETS = {"secret": f"{FOLDER}/secret", "key": f"{FOLDER}/member.key", "certificate": f"{FOLDER}/member.crt"}
+# keepalived gives the VIP only to a member where this holds 0.
+TRACK_FILE = f"{RUN}/unfit"
+# The next start founds the cluster, and removes this file.
+BOOTSTRAP = f"{RUN}/bootstrap"
+# For a minute from its creation the member does not take the VIP.
+STANDBY = f"{RUN}/standby"
+# Why the server has not started yet.
+WAITING = f"{RUN}/waiting"
+FIGURES = f"{RUN}/database.prom"
+# The addresses that may connect.
+FILTER = f"{FOLDER}/filter.nft"
+ARBITRATOR = "/etc/ha-web-garbd"
+
+# The collection's own database, and the user as which members ask each other.
+OWN_DATABASE = "ha_web"
+MEMBER_USER = "ha_web_member"
+IMPORT_USER = "ha_web_import"
+SYSTEM_DATABASES = ("mysql", "sys", "performance_schema", "information_schema")

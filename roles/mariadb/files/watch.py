@@ -1,0 +1,148 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Tells keepalived whether this member may be the writer: watch.py MEMBER.JSON
+
+It also ends the clients' connections when the VIP has left, shuts a server down that has a full disk or must join
+anew, and writes the figures for the monitor. It starts no process, since it asks five times a second.
+"""
+
+from __future__ import annotations
+
+import os
+import signal
+import sys
+import time
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+import pymysql
+from member import Config, free_mib, read_config, serves, status
+from vip import holds, usable_as_source
+
+_PAUSE_S = 0.2
+_RELEASE_S = 2
+_STANDBY_S = 60
+_FIGURES_S = 5
+
+
+def replace(path: str, text: str) -> None:
+    Path(f"{path}.new").write_text(text, encoding="utf-8")
+    Path(f"{path}.new").replace(path)
+
+
+def has_given_up(found: dict[str, str]) -> bool:
+    """As after a transfer that broke off: the server runs on, and never joins.
+
+    One that was voted out as Inconsistent is left alone, since a restart overwrites its data.
+    """
+    return (found["cluster_status"], found["local_state_comment"]) == ("Disconnected", "Initialized")
+
+
+class Watcher:
+    def __init__(self, config: Config) -> None:
+        self._config = config
+        self._reason: str | None = None
+        self._writer = False
+        self._stopping = 0.0
+        self._full_since = 0.0
+        self._figures: tuple[object, float] = (None, 0.0)
+
+    def stop(self) -> None:
+        """End when the VIP has left."""
+        self._stopping = time.monotonic()
+
+    def run(self) -> None:
+        while not self._stopping:
+            try:
+                with pymysql.connect(unix_socket=self._config["socket"], user="mysql", read_timeout=3) as connection:
+                    self._look(connection)
+                    while not self._stopping or (self._writer and time.monotonic() < self._stopping + _RELEASE_S):
+                        # A VIP that is about to leave is followed closely.
+                        time.sleep(_PAUSE_S / 10 if self._writer and self._reason else _PAUSE_S)
+                        self._look(connection)
+            except pymysql.MySQLError as error:
+                self._tell(f"MariaDB does not answer: {error}")
+                self._show({})
+                time.sleep(1)
+
+    def _look(self, connection: pymysql.Connection[Any]) -> None:
+        found = status(connection)
+        if has_given_up(found):
+            self._tell("restarting, since Galera has closed its connection to the cluster")
+            # Galera would refuse the statement.
+            connection.query("SET SESSION wsrep_on = OFF")
+            connection.query("SHUTDOWN")
+        elif not serves(found):
+            self._tell(f"{found['cluster_status']}, {found['local_state_comment']}")
+        elif self._must_leave(found):
+            self._tell(f"leaving the cluster with less than {self._config['reserve_mib']} MiB free")
+            connection.query("SHUTDOWN")
+        else:
+            self._tell("stopping" if self._stopping else "on standby" if self._on_standby() else "")
+        was_writer, self._writer = self._writer, bool(self._config["vip"]) and holds(self._config["vip"])
+        if was_writer and not self._writer:
+            self._disconnect_clients(connection)
+        self._show(found)
+
+    def _must_leave(self, found: dict[str, str]) -> bool:
+        """A member that cannot write would stall all. Where all disks fill, they leave in turn, and two votes stay."""
+        if free_mib(self._config) >= self._config["reserve_mib"] or int(found["cluster_size"]) < 3:
+            self._full_since = 0.0
+            return False
+        self._full_since = self._full_since or time.monotonic()
+        return time.monotonic() - self._full_since >= int(found["local_index"])
+
+    def _on_standby(self) -> bool:
+        """It ends by itself, should the controller die."""
+        with suppress(FileNotFoundError):
+            return abs(time.time() - Path(self._config["standby"]).stat().st_mtime) < _STANDBY_S
+        return False
+
+    def _tell(self, reason: str) -> None:
+        if reason != self._reason:
+            replace(self._config["track_file"], "1\n" if reason else "0\n")
+            print(f"<4>Cannot be the writer: {reason}." if reason else "<5>Can be the writer.", flush=True)
+            self._reason = reason
+
+    def _disconnect_clients(self, connection: pymysql.Connection[Any]) -> None:
+        """Their open transactions and locks would stay until TCP gives up, and they would wait for their answers."""
+        with connection.cursor() as cursor:
+            cursor.execute("SHOW PROCESSLIST")
+            clients = [row[0] for row in cursor.fetchall() if ":" in row[2]]
+            with usable_as_source(self._config["vip"]):
+                for number in clients:
+                    # It may have ended, or be committing.
+                    with suppress(pymysql.MySQLError):
+                        cursor.execute("KILL CONNECTION %s", (number,))
+
+    def _show(self, found: dict[str, str]) -> None:
+        """At once where the state has changed."""
+        state = {
+            "serving": int(serves(found)),
+            "writer": int(self._writer and not self._reason),
+            "donor": int(found.get("local_state_comment") == "Donor/Desynced"),
+            "votes": int(found["cluster_size"]) if found.get("cluster_status") == "Primary" else 0,
+        }
+        if state == self._figures[0] and time.monotonic() < self._figures[1]:
+            return
+        self._figures = state, time.monotonic() + _FIGURES_S
+        figures = {**state, "lag_transactions": found.get("local_recv_queue", 0), "timestamp_seconds": int(time.time())}
+        replace(self._config["figures"], "".join(f"ha_web_database_{name} {one}\n" for name, one in figures.items()))
+
+
+def main() -> None:
+    # A restart would move the VIP. The signal stays blocked until the new program is ready for it.
+    def reload(*_signal: object) -> None:
+        signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGHUP])
+        os.execv(sys.executable, sys.orig_argv)
+
+    signal.signal(signal.SIGHUP, reload)
+    signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGHUP])
+    watcher = Watcher(read_config(sys.argv[1]))
+    signal.signal(signal.SIGTERM, lambda *_signal: watcher.stop())
+    watcher.run()
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,17 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+galaxy_info:
+  author: The lvs.ha_web authors
+  description: MariaDB with Galera, which survives the loss of a host
+  license: GPL-3.0-or-later
+  min_ansible_version: "2.19"
+  platforms:
+    - name: Debian
+      versions: [bookworm, trixie]
+dependencies:
+  # Without a cluster the role has what it is told.
+  - role: lvs.ha_web.validate
+    when: "'directors' in groups"
+  - role: lvs.ha_web.packages
+    when: inventory_hostname in mariadb_members

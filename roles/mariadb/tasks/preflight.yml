@@ -1,0 +1,28 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+- name: Check MariaDB's settings
+  ansible.builtin.assert:
+    that: not errors
+    fail_msg: "{{ errors }}"
+    quiet: true
+  vars:
+    errors: "{{ lookup('lvs.ha_web.role', 'mariadb').errors if inventory_hostname in mariadb_members
+      else inventory_hostname ~ ' is no member. Add it to mariadb_members, or to the group database.' }}"
+  any_errors_fatal: true
+
+- name: Read the state of all members
+  ansible.builtin.import_tasks: inspect.yml
+
+- name: Check that no data is at risk
+  ansible.builtin.assert:
+    that: not __mariadb_plan.errors
+    fail_msg: "{{ __mariadb_plan.errors }}"
+    quiet: true
+  when: __mariadb_leads
+  any_errors_fatal: true
+
+- name: Compute MariaDB's configuration
+  ansible.builtin.set_fact:
+    __mariadb_config: "{{ lookup('lvs.ha_web.role', 'mariadb', memory_mib=__mariadb_state.memory_mib) }}"
+  no_log: true

@@ -1,0 +1,31 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+- name: Read the member's state
+  lvs.ha_web.galera_info:
+    host: "{{ inventory_hostname }}"
+  register: __mariadb_leaver
+
+# One at a time, so that those that stay keep their quorum, and the last one knows that it has the newest data.
+- name: Stop the member
+  ansible.builtin.systemd_service:
+    name: mariadb
+    state: stopped
+    enabled: false
+  throttle: 1
+  when: __mariadb_leaver.managed
+
+- name: Tell Debian's package to keep the data
+  ansible.builtin.debconf:
+    name: mariadb-server
+    question: mariadb-server/postrm_remove_databases
+    vtype: boolean
+    value: "false"
+  when: __mariadb_leaver.managed
+
+- name: Uninstall MariaDB
+  ansible.builtin.include_role:
+    name: lvs.ha_web.packages
+    tasks_from: uninstall
+  vars:
+    packages_leaves: "{{ __mariadb_role }}"
