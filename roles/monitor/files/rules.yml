@@ -78,6 +78,26 @@ groups:
         for: 15s
         labels: {severity: critical}
         annotations: *words
+      - alert: HaWebDatabaseNoWriter
+        expr: max without (text, remedy) (ha_web_finding{code="no_writer"})
+        for: 15s
+        labels: {severity: critical}
+        annotations: *words
+      - alert: HaWebDatabaseTwoWriters
+        expr: max without (text, remedy) (ha_web_finding{code="two_writers"})
+        for: 15s
+        labels: {severity: critical}
+        annotations: *words
+      - alert: HaWebDatabaseDegraded
+        expr: max without (text, remedy) (ha_web_finding{code="database_degraded"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebDatabaseLag
+        expr: max without (text, remedy) (ha_web_finding{code="database_lag"})
+        for: 30s
+        labels: {severity: warning}
+        annotations: *words
       - alert: HaWebStorageGone
         expr: max without (text, remedy) (ha_web_finding{code="storage_gone"})
         for: 15s

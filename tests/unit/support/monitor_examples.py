@@ -11,11 +11,12 @@ import yaml
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._monitor import monitor_configuration
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
-from unit.support.topology_inventories import DIRECTORS, WEB, long, service
+from unit.support.topology_inventories import DIRECTORS, WEB, long, service, short
 
 ROLE = Path(__file__).resolve().parents[3] / "roles/monitor"
 
 GROUPS = {"directors": list(DIRECTORS), "web": list(WEB), "all": [*DIRECTORS, *WEB]}
+DATABASE_VIP = "192.0.2.110"
 VALUES: dict[str, Any] = {"users": [], "names": [], "preempt": True, "version": "1.2.3"}
 
 
@@ -31,6 +32,13 @@ def topology(*declared: Any) -> dict[str, Any]:
         "port": 9443,
     }
     return made
+
+
+def with_database(*members: str, **variables: Any) -> dict[str, Any]:
+    """The topology of a cluster with a database. Members are directors, web servers or db1 to db5."""
+    hosts = {f"db{number}": {"ansible_host": f"192.0.2.{30 + number}"} for number in range(1, 6)}
+    declared = short(hosts=hosts, groups={"database": list(members)}, ha_web_database_vip=DATABASE_VIP, **variables)
+    return build(declared).as_dict()
 
 
 def front(node: str = "lvs1", pam_service: str = "", **values: Any) -> str:

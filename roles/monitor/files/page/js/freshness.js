@@ -56,6 +56,13 @@ const web = (one) => ({
     storage: one.storage.map((share) => ({ ...share, state: 'unknown' })),
 });
 
+const database = (one) => ({
+    ...one,
+    writers: [],
+    votes: null,
+    voters: Object.fromEntries(Object.keys(one.voters).map((name) => [name, { state: 'unknown', lag: null }])),
+});
+
 /** The same cluster with every figure forgotten: what is declared stays, what was measured does not. */
 export function forgotten(state) {
     return {
@@ -66,6 +73,7 @@ export function forgotten(state) {
         services: state.services.map(service),
         web: state.web.map(web),
         ...Object.fromEntries(state.tiers.map(({ name }) => [name, state[name].map(node)])),
+        ...(state.database_cluster && { database_cluster: database(state.database_cluster) }),
         prometheus: 'unknown',
     };
 }

@@ -4,7 +4,7 @@
 
 import { UNKNOWN, count, perSecond } from './format.js';
 import { link } from './router.js';
-import { directorState, nodeState, word, worst } from './words.js';
+import { directorState, tierState, word, worst } from './words.js';
 
 const MOST = 12; // more real servers than these are drawn as one, but for those in trouble
 
@@ -97,10 +97,13 @@ const serverNode = (server) => ({
 
 /** The nodes of all other tiers, which share one layer. Real servers are in the picture already. */
 const others = (state) => state.tiers.filter(({ name }) => name !== 'servers').flatMap(
-    (tier) => state[tier.name].map((node) => ({
-        key: `${tier.name} ${node.name}`, kind: 'tier', title: node.name, state: nodeState(node),
-        detail: `${word(nodeState(node))} · ${tier.title}`, shares: node.shares,
-    })));
+    (tier) => state[tier.name].map((node) => {
+        const shown = tierState(state, tier.name, node);
+        return {
+            key: `${tier.name} ${node.name}`, kind: 'tier', title: node.name, state: shown,
+            detail: `${word(shown)} · ${tier.title}`, shares: node.shares,
+        };
+    }));
 
 function edges(state, drawn, addresses, behind) {
     const found = [];

@@ -16,6 +16,12 @@ const WORDS = {
     running: ['running', 'good'],
     starting: ['starting', 'busy'],
     stopped: ['stopped', 'bad'],
+    writer: ['writer', 'good'],
+    synced: ['synced', 'good'],
+    donor: ['donor', 'fair'],
+    joining: ['joining', 'busy'],
+    outside: ['outside', 'bad'],
+    stale: ['no metrics', 'unsure'],
     ok: ['ok', 'good'],
     held: ['held', 'good'],
     gone: ['gone', 'bad'],
@@ -40,9 +46,19 @@ export function directorState(director) {
 }
 
 /** A node of any tier in one word. */
-export function nodeState(node) {
+function nodeState(node) {
     if (node.reach !== 'ok') return node.reach;
     return ['stopped', 'starting'].find((state) => Object.values(node.units).includes(state)) ?? 'ok';
+}
+
+/** What the database says of a node that is drawn in one of its tiers. */
+export const voter = (state, tier, node) =>
+    ['database', 'arbitrator'].includes(tier) ? state.database_cluster.voters[node.name] : undefined;
+
+/** A node in one word, by its part in a tier. */
+export function tierState(state, tier, node) {
+    if (tier === 'database' && state.database_cluster.writers.includes(node.name)) return 'writer';
+    return voter(state, tier, node)?.state ?? nodeState(node);
 }
 
 const WORST_FIRST = ['down', 'unknown', 'updating', 'drained', 'weighted', 'up'];

@@ -104,6 +104,7 @@ class Configuration:
     peers_file: str
     prometheus: str
     secret: bytes = field(repr=False)
+    database_vip: str = ""
 
     def group(self, name: str) -> list[Node]:
         """Return the nodes of a group."""
@@ -162,6 +163,7 @@ def _build(data: dict[str, Any], secret: str) -> Configuration:
         shares=tuple(Share(one["path"], one["server"]) for one in data["shares"]),
         ports=dict(data["web_ports"]),
         secret=secret.encode(),
+        database_vip=data.get("database_vip", ""),
     )
 
 

@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 
 from . import pool
 from .configuration import Configuration, Router, Service
+from .database import SERVING, TIERS, UNITS, Database
 from .figures import Figures
 from .view import KEY, NOTHING, Director, Key, Scrapes, Seen, Vrrp, clock_errors, exporters, latest, reach, units
 
@@ -22,6 +23,19 @@ _CLOCK = 10  # seconds
 _REDUNDANT = {"servers": "host", "monitor": "monitor"}
 # Units whose failure keepalived_down and exporter_down report, and sooner than the nodes do.
 _WATCHED = {"directors": ("keepalived",), "web": ("nginx", "apache2", "php*-fpm")}
+# Galera makes the writer wait for a member that is 16 transactions behind, or some more in a larger cluster.
+_LAG = 10
+_WATCHER = "ha-web-database-watcher"
+_VOTERS = {
+    "synced": "is synced",
+    "donor": "is a donor",
+    "joining": "has not joined yet",
+    "outside": "is outside the cluster",
+    "stopped": "is stopped",
+    "stale": "gives no metrics of the database",
+    "down": "does not answer",
+    "unknown": "gives no metrics",
+}
 
 
 class Finding(NamedTuple):
@@ -46,6 +60,7 @@ class Situation(NamedTuple):
     configuration: Configuration
     scrapes: Scrapes
     directors: Sequence[Director]
+    database: Database
     state: dict[str, Any]
 
     def seen(self, node: str) -> Seen:
@@ -55,7 +70,7 @@ class Situation(NamedTuple):
 
 def findings(situation: Situation) -> list[Finding]:
     """Return them all, the worst first, and among equals in the order below."""
-    kinds = (_routers, _directors, _tables, _services, _shares, _hosts, _daemons, _machines, _history)
+    kinds = (_routers, _directors, _tables, _services, _database, _shares, _hosts, _daemons, _machines, _history)
     return sorted((one for kind in kinds for one in kind(situation)), key=lambda one: _LEVELS.index(one.level))
 
 
@@ -78,6 +93,7 @@ def verdict(situation: Situation, found: Sequence[dict[str, Any]]) -> dict[str, 
     many = "" if len(services) == 1 else "s"
     verb = "is master" if len(names) == 1 else "are masters"
     who = f", {' and '.join(names)} {verb}" if names else ""
+    who += "".join(f", {name} is the database's writer" for name in situation.database.writers)
     return {"level": "ok", "text": f"All is well: {len(services)} service{many}, {up} of {len(servers)} servers{who}."}
 
 
@@ -357,6 +373,101 @@ def _drifted(service: Service, directors: Sequence[Director]) -> Iterator[Findin
                 )
 
 
+def _database(situation: Situation) -> Iterator[Finding]:
+    """Find what is wrong with it. These findings speak for the hosts and units of the nodes that they name."""
+    cluster = situation.database
+    if not cluster.members:
+        return
+    if cluster.writerless:
+        yield _no_writer(cluster)
+        return
+    if len(cluster.writers) > 1:
+        yield Finding(
+            "critical",
+            "two_writers",
+            f"{' and '.join(cluster.writers)} are both the database's writer.",
+            f"Each holds {situation.configuration.database_vip}. Check that keepalived runs on them, and the network"
+            " and the firewall between them (VRRP, protocol 112).",
+            cluster.writers,
+            [{}],
+        )
+    if cluster.absent or 0 < (cluster.votes or 0) < len(cluster.voters):
+        yield _degraded(cluster)
+    for name, one in cluster.members.items():
+        if one.state == "stale" and name not in cluster.absent:
+            yield Finding(
+                "warning" if cluster.writers else "critical",
+                "database_stale",
+                f"The state of the database on {name} is not known: its metrics are stale or missing.",
+                f"Look at the unit {_WATCHER} on {name}: without it, {name} cannot be the writer.",
+                [name],
+                [{"code": "stale", "node": name, "unit": _WATCHER}],
+            )
+        # A donor may fall behind while another joins.
+        elif one.lasting_lag >= _LAG and not (one.state == "donor" and cluster.absent):
+            yield Finding(
+                "warning",
+                "database_lag",
+                f"The database on {name} stays behind, now by {one.lag} transactions: writes may have to wait for it.",
+                f"Look at the load and the disk of {name}, and for long transactions or tables without a primary key.",
+                [name],
+                [{"node": name}],
+            )
+
+
+def _no_writer(cluster: Database) -> Finding:
+    names = [name for name, one in cluster.voters.items() if one.state != "ok"]
+    remedy = (
+        "No member that serves has the VIP. Look into the journals on the members: journalctl --unit=keepalived"
+        f" --unit={_WATCHER}."
+        if cluster.votes
+        else "Start what is off; journalctl --unit=mariadb on each member shows what it waits for. If none serves"
+        " then, run the playbook lvs.ha_web.database_recover."
+    )
+    if any(one.state == "stale" for one in cluster.members.values()):
+        remedy += f" Where metrics are missing, look at the unit {_WATCHER}."
+    text = f"The database has no writer: {_voters(cluster, names)}."
+    return Finding("critical", "no_writer", text, remedy, names, [{}, *_unreached(cluster, names)])
+
+
+def _degraded(cluster: Database) -> Finding:
+    votes = "is not complete" if cluster.votes is None else f"has {cluster.votes} of {len(cluster.voters)} votes"
+    why = f": {_voters(cluster, cluster.absent)}" if cluster.absent else ""
+    # Galera goes on with more than half of the votes that it had last. One that joins votes, and cannot serve.
+    spare = (cluster.votes or 0) > 2 and sum(one.state in SERVING for one in cluster.members.values()) > 1
+    outlook = "It survives the next loss" if spare else "The next loss can stop it"
+    remedies = [
+        f"start {name}, or fix its network"
+        if cluster.voters[name].state in ("down", "unknown")
+        else f"on {name}, journalctl --unit={'mariadb' if name in cluster.members else 'ha-web-garbd'} shows why"
+        for name in cluster.absent
+    ]
+    remedy = "; ".join(remedies) or "on the members, journalctl --unit=mariadb shows whom they miss"
+    return Finding(
+        "warning",
+        "database_degraded",
+        f"The database {votes}{why}. {outlook}.",
+        f"{remedy[0].upper()}{remedy[1:]}.",
+        cluster.absent or [name for name, one in cluster.members.items() if one.state in SERVING],
+        [{}, *_unreached(cluster, cluster.absent)],
+    )
+
+
+def _voters(cluster: Database, names: Sequence[str]) -> str:
+    return ", ".join(f"{name} {_VOTERS[cluster.voters[name].state]}" for name in names)
+
+
+def _unreached(cluster: Database, names: Sequence[str]) -> list[dict[str, str]]:
+    return [_silent(name) for name in names if cluster.voters[name].state in ("down", "unknown")]
+
+
+def _explained(situation: Situation) -> set[str]:
+    """Return the nodes whose part in the database has a finding already."""
+    voters = situation.database.voters
+    named = {name for one in _database(situation) for name in one.nodes}
+    return {name for name in named if voters[name].state not in SERVING}
+
+
 def _shares(situation: Situation) -> Iterator[Finding]:
     for share in situation.configuration.shares:
         without = [
@@ -378,11 +489,13 @@ def _shares(situation: Situation) -> Iterator[Finding]:
 def _hosts(situation: Situation) -> Iterator[Finding]:
     """Find nodes that do not answer. Directors have findings of their own."""
     tiers = [tier.name for tier in situation.configuration.plain_tiers() if tier.name not in _REDUNDANT]
+    explained = _explained(situation)
     for node in situation.configuration.nodes:
         if "web" in node.groups:
             yield from _node(situation, node.name, "web", "warning")
         # One finding for all of its other tiers, named after the innermost.
-        if needed := [name for name in tiers if name in node.groups]:
+        told = TIERS if node.name in explained else ()
+        if needed := [name for name in tiers if name in node.groups and name not in told]:
             yield from _node(situation, node.name, needed[-1], "critical")
         elif node.groups and set(node.groups) <= set(_REDUNDANT):
             yield from _node(situation, node.name, _REDUNDANT[node.groups[0]], "warning")
@@ -390,10 +503,12 @@ def _hosts(situation: Situation) -> Iterator[Finding]:
 
 def _daemons(situation: Situation) -> Iterator[Finding]:
     """Find stopped units and silent exporters on nodes that answer."""
+    explained = _explained(situation)
     for node in situation.configuration.nodes:
         if reach(situation.seen(node.name)) != "ok":
             continue
         reported = {pattern for tier in node.groups for pattern in _WATCHED.get(tier, ())}
+        reported.update(UNITS if node.name in explained else ())
         for tier in (one for one in situation.configuration.tiers if one.name in node.groups):
             inactive = [one for one in units(tier, node.name, situation.scrapes) if one.state != "running"]
             for unit in inactive:

@@ -9,6 +9,7 @@ from typing import Any
 
 from . import pool
 from .configuration import Configuration, Node, Service, Tier
+from .database import UNITS, Database, database
 from .figures import Figures
 from .findings import Situation, findings, verdict
 from .view import (
@@ -62,7 +63,23 @@ def situation(configuration: Configuration, scrapes: Scrapes, now: float) -> Sit
         "web": [_web(configuration, web, node, scrapes) for node in configuration.group("web")],
         "prometheus": "ok" if reach(scrapes.get(("", "prometheus"), NOTHING), TIER_PERIOD) == "ok" else "down",
     }
-    return Situation(configuration, scrapes, found, answer)
+    cluster = database(configuration, scrapes)
+    if cluster.members:
+        answer["database_cluster"] = _database(configuration, cluster)
+        # Nodes report a unit that takes long to start as stopped.
+        for node in (one for one in answer["database"] if cluster.members[one["name"]].state == "joining"):
+            node["units"] |= {name: "starting" for name in UNITS if node["units"].get(name) == "stopped"}
+    return Situation(configuration, scrapes, found, cluster, answer)
+
+
+def _database(configuration: Configuration, cluster: Database) -> dict[str, Any]:
+    return {
+        "vip": configuration.database_vip,
+        "writers": cluster.writers,
+        "votes": cluster.votes,
+        "declared_votes": len(cluster.voters),
+        "voters": {name: {"state": one.state, "lag": one.lag} for name, one in cluster.voters.items()},
+    }
 
 
 def _director(configuration: Configuration, one: Director, table: str) -> dict[str, Any]:

@@ -164,8 +164,8 @@ def director(routers: tuple[Router, ...], node: Node, seen: Seen) -> Director:
     """Return what its exporter says of one director."""
     figures = latest(seen)
     age = seen.samples[0].age if seen.samples else None
-    notify_age = _file_age(figures, "ha_web_notify_timestamp_seconds", age, NOTIFY_LIMIT)
-    ipvs_age = _file_age(figures, "ha_web_ipvs_timestamp_seconds", age, IPVS_LIMIT)
+    notify_age = file_age(figures, "ha_web_notify_timestamp_seconds", age, NOTIFY_LIMIT)
+    ipvs_age = file_age(figures, "ha_web_ipvs_timestamp_seconds", age, IPVS_LIMIT)
     notify = figures if notify_age is not None else Figures()
     ipvs = figures if ipvs_age is not None else Figures()
     parts = {part: _up(notify, part) for part in ("vrrp", "checkers")}
@@ -200,7 +200,8 @@ def director(routers: tuple[Router, ...], node: Node, seen: Seen) -> Director:
     )
 
 
-def _file_age(figures: Figures, name: str, age: float | None, limit: float) -> float | None:
+def file_age(figures: Figures, name: str, age: float | None, limit: float) -> float | None:
+    """Return the age of a textfile by the metric with its timestamp; None where it is missing or too old."""
     written, now = figures.one(name), figures.one("node_time_seconds")
     if written is None or now is None or age is None:
         return None

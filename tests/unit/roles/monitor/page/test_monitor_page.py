@@ -5,13 +5,18 @@
 from __future__ import annotations
 
 import re
+from pathlib import Path
 from urllib.parse import quote
 
 import pytest
+from ha_web_monitor.view import Seen
 from playwright.sync_api import Page, expect
 from unit.roles.monitor.page import monitor_states as states
 from unit.roles.monitor.page.looking import Look, go
 from unit.roles.monitor.page.monitor_server import Monitor
+from unit.roles.monitor.service import test_monitor_database as database
+from unit.roles.monitor.service.cluster import DEAD
+from unit.roles.monitor.service.test_monitor_state import told
 
 VIEWS = ("", "timeline", "history", "configuration", "audit", "server/web2", "director/lvs1")
 STATES = (states.healthy, states.two_masters, states.director_down, states.mixed, states.nothing_known)
@@ -74,6 +79,51 @@ def test_any_tier_has_a_section_and_is_in_the_picture(look: Look, monitor: Monit
     for name, state in {"mq1": "ok", "mq2": "stopped", "mq3": "down"}.items():
         assert f"is-{state}" in node(page, f"queue {name}")
     assert page.evaluate("document.documentElement.scrollWidth") <= width
+
+
+def with_database(folder: Path, **changes: Seen) -> states.State:
+    """As the service makes it, of four members and an arbitrator."""
+    cluster = database.configured(folder, "db1", "db2", "db3", "db4", ha_web_database_arbitrator="db5")
+    well = {name: database.member(votes=5, writer=int(name == "db1")) for name in ("db1", "db2", "db3", "db4")}
+    made = told(cluster, database.nodes(**{**well, "db5": database.ARBITRATOR, **changes}))
+    return {**made, "user": "admin", "role": "operator"}
+
+
+@pytest.mark.parametrize("width", [1280, 360])
+def test_the_database_has_writer_votes_and_members(look: Look, monitor: Monitor, tmp_path: Path, width: int) -> None:
+    monitor.state = with_database(
+        tmp_path,
+        db1=database.member(votes=4, writer=1),
+        db2=database.member(votes=4, donor=1, lag=40),
+        db3=database.JOINING,
+        db4=DEAD,
+    )
+    page = look(width=width)
+    section = page.get_by_role("region", name="Database", exact=True)
+    expect(section.locator(".whole dd")).to_have_text(["192.0.2.110", "db1", "4 of 5"])
+    expect(section.locator("header .badge")).to_have_text(["writer", "donor", "joining", "down"])
+    expect(section.locator("[data-key='db2']")).to_contain_text("40 transactions")
+    expect(page.get_by_role("region", name="Hosts of virtual routers")).to_have_count(0)
+    assert "is-writer" in node(page, "database db1")
+    assert "is-ok" in node(page, "arbitrator db5")
+    assert page.evaluate("document.documentElement.scrollWidth") <= width
+    assert [one for one in contrasts(page) if one[0] < 4.5] == []
+    page.screenshot(path=tmp_path / "database.png", full_page=True)
+
+    monitor.state = with_database(tmp_path, **dict.fromkeys(("db1", "db2", "db3", "db4"), database.STOPPED))
+    expect(section.locator(".whole dd")).to_have_text(["192.0.2.110", "none", "0 of 5"])
+    expect(page.locator("#verdict")).to_contain_text("The database has no writer")
+
+
+def test_an_old_writer_is_forgotten(look: Look, monitor: Monitor, tmp_path: Path) -> None:
+    monitor.state = with_database(tmp_path)
+    page = look(clock=True)
+    expect(page.locator(".whole dd")).to_have_text(["192.0.2.110", "db1", "5 of 5"])
+    monitor.stream, monitor.silent = "silent", True
+    page.wait_for_timeout(600)
+    page.clock.run_for(11_500)
+    expect(page.locator(".whole dd")).to_have_text(["192.0.2.110", "unknown", "unknown"])
+    assert "is-unknown" in node(page, "database db1")
 
 
 def test_no_flow_moves_where_motion_is_unwanted(look: Look) -> None:

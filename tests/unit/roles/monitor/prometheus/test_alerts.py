@@ -11,7 +11,10 @@ from pathlib import Path
 import pytest
 import yaml
 from ha_web_monitor.alerts import exposition
+from ha_web_monitor.configuration import Configuration
+from ha_web_monitor.view import Scrapes
 from unit.roles.monitor.prometheus.test_prometheus import RULES, TESTS, run
+from unit.roles.monitor.service import test_monitor_database as database
 from unit.roles.monitor.service.cluster import NOW, VIP, configuration, well
 from unit.roles.monitor.service.test_monitor_state import FOUND
 
@@ -56,11 +59,22 @@ ALERTS = {
         f"CertificateEnded critical {WEB1} path=/c.pem",
     ],
 }
+DB2 = "node=db2 job=node instance=192.0.2.32:9100"
+# The same of a database with three members.
+DATABASE_ALERTS = {
+    "all is well": [],
+    "stopped everywhere": ["DatabaseNoWriter critical"],
+    "two writers": ["DatabaseTwoWriters critical"],
+    "member stopped": ["DatabaseDegraded warning"],
+    "host gone": ["DatabaseDegraded warning", f"NodeDown critical {DB2}"],
+    "lag": [f"DatabaseLag warning {DB2}"],
+    "old figures": [f"Stale warning {DB2} unit=ha-web-database-watcher"],
+}
 
 
 def sample(alert: str) -> dict[str, object]:
-    name, severity, labels = alert.split(" ", 2)
-    quoted = re.sub(r"=(\S+)", r'="\1",', f"alertname=HaWeb{name} severity={severity} {labels}")
+    name, severity, *labels = alert.split()
+    quoted = re.sub(r"=(\S+)", r'="\1",', f"alertname=HaWeb{name} severity={severity} {' '.join(labels)}")
     return {"labels": f"{{{quoted}}}", "value": 1}
 
 
@@ -68,7 +82,17 @@ def sample(alert: str) -> dict[str, object]:
 def test_what_fires(tmp_path: Path, name: str) -> None:
     cluster = configuration(tmp_path)
     cluster = replace(cluster, services=(replace(cluster.services[0], quorum=2),))
-    lines = exposition(cluster, {**well(), **FOUND[name][0]}, NOW).decode().splitlines()
+    fires(tmp_path, cluster, {**well(), **FOUND[name][0]}, ALERTS[name])
+
+
+@pytest.mark.parametrize("name", DATABASE_ALERTS)
+def test_what_fires_for_the_database(tmp_path: Path, name: str) -> None:
+    scrapes = {**well(), **database.nodes(**{**database.THREE, **database.FOUND[name][0]})}
+    fires(tmp_path, database.configured(tmp_path, *database.THREE), scrapes, DATABASE_ALERTS[name])
+
+
+def fires(tmp_path: Path, cluster: Configuration, scrapes: Scrapes, alerts: list[str]) -> None:
+    lines = exposition(cluster, scrapes, NOW).decode().splitlines()
     series = [line.removesuffix(" 1.0") for line in lines if not line.startswith("#")]
     firing = 'sum without (alertstate, code) (ALERTS{alertstate="firing"})'
     test = {
@@ -76,7 +100,7 @@ def test_what_fires(tmp_path: Path, name: str) -> None:
         "input_series": [{"series": one, "values": "1x3"} for one in (*series, 'up{node="web1", job="nginx"}')],
         "promql_expr_test": [
             {"expr": firing, "eval_time": "10s"},
-            {"expr": firing, "eval_time": "30s", "exp_samples": [sample(one) for one in ALERTS[name]]},
+            {"expr": firing, "eval_time": "30s", "exp_samples": [sample(one) for one in alerts]},
         ],
     }
     file = tmp_path / "test.yml"
@@ -86,6 +110,6 @@ def test_what_fires(tmp_path: Path, name: str) -> None:
 
 def test_each_alert_is_seen_to_fire_and_is_in_the_manual() -> None:
     names = set(re.findall(r"alert: (\w+)", RULES.read_text()))
-    here = {f"HaWeb{one.split()[0]}" for alerts in ALERTS.values() for one in alerts}
+    here = {f"HaWeb{one.split()[0]}" for alerts in (*ALERTS.values(), *DATABASE_ALERTS.values()) for one in alerts}
     assert names == here | set(re.findall(r'alertname="(\w+)"', TESTS.read_text()))
     assert names == set(re.findall(r"HaWeb\w+", (RULES.parents[3] / "docs/monitor.md").read_text()))
