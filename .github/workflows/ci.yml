@@ -51,10 +51,12 @@ jobs:
         run:
           - engine-test
           - integration
+          - molecule SCENARIO=database
           - molecule SCENARIO=default
           - molecule SCENARIO=faults
           - molecule SCENARIO=forwarding
           - molecule SCENARIO=ipvs
+          - molecule SCENARIO=pair
           - molecule SCENARIO=roles
           - molecule SCENARIO=upgrade
           - molecule SCENARIO=web

@@ -35,13 +35,6 @@
         dest: /var/www/html/static.txt
         mode: "0644"
 
-- name: A database
-  hosts: database
-  gather_facts: false
-  tasks:
-    - name: Run one
-      ansible.builtin.import_tasks: tasks/database.yml
-
 - name: A client that knows its name
   hosts: outside
   gather_facts: false

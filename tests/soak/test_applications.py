@@ -64,7 +64,7 @@ def desk() -> Iterator[Desk]:
     hosts = {name: {"ansible_host": f"ha-web-blog-{name}", "ha_web_address": address} for name, address in addresses}
     more = {"all": {"hosts": hosts, "vars": LAB, "children": {"outside": {"hosts": {"db1": None}}}}}
     (FOLDER / "inventory/lab.json").write_text(json.dumps(more))
-    tasks = [{"import_tasks": str(REPO / "molecule/web/tasks/database.yml")}]
+    tasks = [{"import_tasks": str(REPO / "tests/soak/own_database.yml")}]
     (FOLDER / "database.yml").write_text(json.dumps([{"hosts": "db1", "gather_facts": False, "tasks": tasks}]))
     made = Desk(FOLDER)
     for one in (SHARED / "destroy.yml", SHARED / "create.yml", FOLDER / "database.yml"):

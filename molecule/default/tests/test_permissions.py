@@ -11,7 +11,7 @@ from testinfra.host import Host
 testinfra_hosts = ["ansible://directors", "ansible://web", "ansible://storage"]
 
 # Groups to which files of the distribution belong, on a node without any role.
-_DEBIANS = r"-group utmp -o -group mail -o -group staff -o -group redis"
+_DEBIANS = r"-group utmp -o -group mail -o -group staff -o -group redis -o -group mysql"
 # One secret in a line: the monitor's, that of the opcode cache, hashes of passwords, and how private keys begin.
 _GATHER = r"""
 umask 077

@@ -27,7 +27,7 @@ all:
         store1:
           ansible_host: ha-web-web-store1
           ha_web_address: 10.89.4.31
-    # Of others: the cluster only uses it.
+    # One member: scenario database has three.
     database:
       hosts:
         db1:

@@ -29,7 +29,8 @@ LEFT = (
     " /etc/ha-web-firewall.nft 2>/dev/null;"
     " findmnt --noheadings --types nfs4; nft list tables | grep ha_web; ip -oneline address show to {vip};"
     " grep --with-filename --invert-match '^0$'"
-    " /proc/sys/net/ipv4/conf/*/arp_ignore /proc/sys/net/ipv4/conf/*/arp_announce; true"
+    " /proc/sys/net/ipv4/conf/*/arp_ignore /proc/sys/net/ipv4/conf/*/arp_announce;"
+    " sysctl net.ipv4.tcp_keepalive_time | grep '= 3$'; true"
 )
 
 

@@ -31,7 +31,7 @@ from ..settings import APT_CACHE_PORT, BROWSER_PORT, BUILD, GUEST_MEMORY_MIB, RE
 
 # Scenarios without times, or with generous ones; all others take some. The longest first: what both lanes share ends
 # with short ones, and neither waits long for the other.
-UNTIMED = ("web", "default", "roles", "forwarding", "ipvs")
+UNTIMED = ("web", "default", "roles", "database", "forwarding", "ipvs")
 # Targets that need no engine and wait for nothing: they get the time in which both lanes wait.
 PATIENT = ("lint", "sanity", "ee-test")
 LOGS = BUILD / "lanes"

@@ -4,19 +4,23 @@
 # Made by prepare.yml.
 lab_blog_source: build/wordpress/bookworm.tar.gz
 
+ha_web_database_vip: 10.89.4.110
+mariadb_settings: {innodb_buffer_pool_size: 64M}
+
 ha_web_applications:
   - name: blog
     kind: wordpress
     source: "{{ [inventory_dir, '../../..', lab_blog_source] | path_join }}"
     server_names: [blog.example.test]
+    database: true
     once: "{{ lab_blog_once | default(none) }}"
     files:
       wp-config.php: |
         <?php
-        define('DB_HOST', '{{ hostvars[groups['database'] | first].ha_web_address }}');
-        define('DB_NAME', 'blog');
-        define('DB_USER', 'blog');
-        define('DB_PASSWORD', "{{ lab_blog_password }}");
+        define('DB_HOST', '${DB_HOST}');
+        define('DB_NAME', '${DB_NAME}');
+        define('DB_USER', '${DB_USER}');
+        define('DB_PASSWORD', '${DB_PASSWORD}');
         {% for name in ['AUTH', 'SECURE_AUTH', 'LOGGED_IN', 'NONCE'] %}
         define('{{ name }}_KEY', 'key of the lab, {{ name }}');
         define('{{ name }}_SALT', 'salt of the lab, {{ name }}');

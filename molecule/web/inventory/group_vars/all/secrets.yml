@@ -4,5 +4,4 @@
 # What a site keeps in a vault.
 lab_sessions_password: 'a "difficult" one & more=50%'
 lab_control_password: 'seen & "cleared": 100%'
-lab_blog_password: "of the editor's database"
 lab_control_secret: what the web servers tell each other by
