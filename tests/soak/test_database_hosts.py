@@ -119,7 +119,7 @@ def test_empty_members_found_no_cluster_for_a_site_that_had_one(site: Site) -> N
 
 
 def test_member_that_waits_for_the_others_stops_at_once(site: Site) -> None:
-    """After a power loss of all, with one still off."""
+    """After a power loss of all, with one still off. Then four join at once, and Galera may break a transfer off."""
     members = site.database.members
     for one in members:
         site.cluster.run(one, "pkill -STOP -x mariadbd")

@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 """Tells keepalived whether this member may be the writer: watch.py MEMBER.JSON
 
-It also ends the clients' connections when the VIP has left, shuts a server down that has a full disk or must join
-anew, and writes the figures for the monitor. It starts no process, since it asks five times a second.
+It also ends the clients' connections when the VIP has left, ends a server that has a full disk or must join anew,
+and writes the figures for the monitor. It starts no process, since it asks five times a second.
 """
 
 from __future__ import annotations
@@ -23,6 +23,7 @@ from vip import holds, usable_as_source
 _PAUSE_S = 0.2
 _RELEASE_S = 2
 _STANDBY_S = 60
+_DISCONNECTED_S = 10
 _FIGURES_S = 5
 
 
@@ -31,12 +32,11 @@ def replace(path: str, text: str) -> None:
     Path(f"{path}.new").replace(path)
 
 
-def has_given_up(found: dict[str, str]) -> bool:
-    """As after a transfer that broke off: the server runs on, and never joins.
-
-    One that was voted out as Inconsistent is left alone, since a restart overwrites its data.
-    """
-    return (found["cluster_status"], found["local_state_comment"]) == ("Disconnected", "Initialized")
+def kill(connection: pymysql.Connection[Any]) -> None:
+    """A shutdown would wait for ever for a transfer that has broken off. systemd starts the server again."""
+    with connection.cursor() as cursor:
+        cursor.execute("SHOW GLOBAL VARIABLES LIKE 'pid_file'")
+        os.kill(int(Path(cursor.fetchall()[0][1]).read_text(encoding="utf-8")), signal.SIGKILL)
 
 
 class Watcher:
@@ -46,6 +46,7 @@ class Watcher:
         self._writer = False
         self._stopping = 0.0
         self._full_since = 0.0
+        self._connected_at = 0.0
         self._figures: tuple[object, float] = (None, 0.0)
 
     def stop(self) -> None:
@@ -56,6 +57,7 @@ class Watcher:
         while not self._stopping:
             try:
                 with pymysql.connect(unix_socket=self._config["socket"], user="mysql", read_timeout=3) as connection:
+                    self._connected_at = time.monotonic()
                     self._look(connection)
                     while not self._stopping or (self._writer and time.monotonic() < self._stopping + _RELEASE_S):
                         # A VIP that is about to leave is followed closely.
@@ -68,13 +70,11 @@ class Watcher:
 
     def _look(self, connection: pymysql.Connection[Any]) -> None:
         found = status(connection)
-        if has_given_up(found):
+        if self._has_given_up(found):
             self._tell("restarting, since Galera has closed its connection to the cluster")
-            # Galera would refuse the statement.
-            connection.query("SET SESSION wsrep_on = OFF")
-            connection.query("SHUTDOWN")
+            kill(connection)
         elif not serves(found):
-            self._tell(f"{found['cluster_status']}, {found['local_state_comment']}")
+            self._tell(f"{found['cluster_status']}, {found.get('local_state_comment', 'without Galera')}")
         elif self._must_leave(found):
             self._tell(f"leaving the cluster with less than {self._config['reserve_mib']} MiB free")
             connection.query("SHUTDOWN")
@@ -84,6 +84,15 @@ class Watcher:
         if was_writer and not self._writer:
             self._disconnect_clients(connection)
         self._show(found)
+
+    def _has_given_up(self, found: dict[str, str]) -> bool:
+        """After a transfer that broke off the server runs on without Galera's network, and never joins.
+
+        So it does for a moment of each shutdown. One that was voted out is left alone: a restart overwrites its data.
+        """
+        if "evs_state" in found or not found.get("local_state_comment", "").startswith(("Initialized", "Joining")):
+            self._connected_at = time.monotonic()
+        return time.monotonic() - self._connected_at > _DISCONNECTED_S
 
     def _must_leave(self, found: dict[str, str]) -> bool:
         """A member that cannot write would stall all. Where all disks fill, they leave in turn, and two votes stay."""
