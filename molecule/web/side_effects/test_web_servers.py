@@ -4,7 +4,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from pathlib import Path
 
 from lab import playbook
@@ -13,7 +15,7 @@ from lab.measure.clients import DOWNLOAD_NUMBERS, NEW, Clients, Mix, Seen
 from lab.measure.download import download
 from lab.measure.load import COLD_PAGE_S, Load
 from lab.pool import Pool
-from lab.report import wait_for
+from lab.report import LabError, wait_for
 from lab.settings import BUILD, REPO, SOAK
 
 SITE = REPO / "playbooks/site.yml"
@@ -39,6 +41,14 @@ def is_drained(cluster: Cluster, node: str) -> bool:
     return servers[f"{cluster.address(node)}:80"]["weight"] == 0
 
 
+def download_until(cluster: Cluster, server: str, done: Callable[[], bool]) -> None:
+    """One download lasts for seven minutes, so a slow machine needs several."""
+    while True:
+        with download(cluster, server), suppress(LabError):
+            wait_for(f"the drain of {server}", done, 360, 1)
+            return
+
+
 def converge(cluster: Cluster, inventory: Path, leaver: str) -> Seen:
     """Run the playbook once under load, until both directors have the same table.
 
@@ -51,9 +61,9 @@ def converge(cluster: Cluster, inventory: Path, leaver: str) -> Seen:
         Clients(cluster, MIX) as clients,
         Load(cluster, "/", 0.3, COLD_PAGE_S, host=BLOG, longest=MIX.longest) as readers,
     ):
-        with ThreadPoolExecutor(1) as background, download(cluster, leaver):
+        with ThreadPoolExecutor(1) as background:
             run = background.submit(playbook.changes, cluster.engine, inventory, SITE, "--forks=2")
-            wait_for(f"the drain of {leaver}", lambda: run.done() or is_drained(cluster, leaver), 600, 1)
+            download_until(cluster, leaver, lambda: run.done() or is_drained(cluster, leaver))
         run.result()
         Cluster(inventory).wait_until_healthy()
         clients.keep_on_for(3)
