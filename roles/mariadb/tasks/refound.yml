@@ -53,7 +53,7 @@
       ignore_errors: true
 
     # Under the old identity a member that was left out would take the cluster's transactions for the sequel of its own.
-    - name: Start the cluster on the member with the newest data
+    - name: Mark the member with the newest data as the founder
       ansible.builtin.command:
         argv:
           - runuser
@@ -69,13 +69,13 @@
       changed_when: true
       when: inventory_hostname == founder
 
-    - name: Start MariaDB there
+    - name: Start MariaDB on the founder
       ansible.builtin.command: &start
         argv: [systemctl, --no-block, start, mariadb]
       changed_when: true
       when: inventory_hostname == founder
 
-    - name: Wait until it serves
+    - name: Wait until the founder is synced
       ansible.builtin.include_tasks: wait.yml
       when: inventory_hostname == founder
 
@@ -109,6 +109,6 @@
       # As above.
       ignore_errors: true
 
-    - name: Wait until the members are synced
+    - name: Wait until the other members are synced
       ansible.builtin.include_tasks: wait.yml
       when: inventory_hostname in others | difference(__mariadb_recovery.too_old)
