@@ -32,6 +32,12 @@ def rest(one: socket.socket) -> bytes:
     return data
 
 
+def listens(path: Path) -> bool:
+    """The file is there a moment earlier."""
+    with socket.socket(socket.AF_UNIX) as line:
+        return line.connect_ex(str(path)) == 0
+
+
 def test_it_serves_and_ends_in_time(tmp_path: Path) -> None:
     nothing = {name: 9 for name in ("node", "nginx", "apache", "opcache")}
     configuration = files.lay_out(
@@ -52,7 +58,7 @@ def test_it_serves_and_ends_in_time(tmp_path: Path) -> None:
     with subprocess.Popen(command, env=environment, cwd=tmp_path, stderr=subprocess.PIPE, text=True) as service:
         try:
             deadline = time.monotonic() + 10
-            while not path.exists() and time.monotonic() < deadline:
+            while not listens(path) and time.monotonic() < deadline:
                 time.sleep(0.02)
             with ask(path, "/api/state") as one:
                 answer = rest(one)
