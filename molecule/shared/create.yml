@@ -37,6 +37,7 @@
         # systemd as in a machine of its own, and IPVS of the engine's kernel.
         privileged: true
         cgroupns_mode: private
+        memory: "{{ lab_memory | default(omit) }}"
         tmpfs:
           - /run:exec
           - /tmp:exec

@@ -10,6 +10,8 @@
   ansible.builtin.import_playbook: check_roles.yml
 - name: Check the hosts, and claim the cluster
   ansible.builtin.import_playbook: preflight.yml
+- name: Find former hosts
+  ansible.builtin.import_playbook: former_hosts.yml
 - name: Check storage
   ansible.builtin.import_playbook: storage/check.yml
 - name: Check the database
@@ -30,7 +32,7 @@
   ansible.builtin.import_playbook: database/close.yml
 - name: Remove what is no longer declared
   ansible.builtin.import_playbook: close.yml
-- name: Remove former clients from the exports
+- name: Finish the changes of storage
   ansible.builtin.import_playbook: storage/close.yml
 - name: Deploy monitoring
   ansible.builtin.import_playbook: monitor.yml

@@ -81,17 +81,27 @@ def _secret(module: AnsibleModule, mount: Mount) -> str:
     return str(module.params["secrets"][mount["name"]]).strip() if mount["key_file"] else ""
 
 
+def _warn_of_caches(module: AnsibleModule, mount: Mount, folder: str) -> None:
+    if mount["external"] and (commands := mounts.cache_remedies(module.run_command, mount, folder)):
+        module.warn(
+            f'share "{mount["name"]}": its volume caches what other hosts change, so what is written under a lock gets '
+            f"lost, such as PHP's sessions. Run on one of its servers: {'; '.join(commands)}"
+        )
+
+
 def _try(module: AnsibleModule, mount: Mount) -> bool:
     before, secret, key = mounts.deployed(mount), _secret(module, mount), Path(mount["key_file"])
-    moves = bool(before) and before["source"] != mount["source"]
+    moves = bool(before) and not mounts.is_same_share(before["source"], mount)
     same_key = not secret or (key.exists() and key.read_text(encoding="utf-8").strip() == secret)
     new = moves or before.get("options") != mount["options"] or not same_key
     # In check mode a storage host has not been told of the share.
     if new if mount["external"] else moves and not module.check_mode:
         mounts.reach(mount)
         if mounts.has_client(mount):
-            with mounts.aside(module.run_command, mount, secret):
-                pass
+            with mounts.aside(module.run_command, mount, secret) as folder:
+                _warn_of_caches(module, mount, folder)
+    else:
+        _warn_of_caches(module, mount, mount["path"])
     return moves and "ro" not in mount["options"]
 
 

@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ..module_utils._galera.layout import FIGURES
+from ..module_utils._glusterfs.layout import RUN
 from ..module_utils._problems import report
 from ._fields import Problems
 from ._role import Role
@@ -19,6 +20,8 @@ from ._topology.tiers import INVENTORY_GROUPS, TIERS, exporters
 
 # The monitor requests these, and a request for a disabled collector returns nothing at all.
 _REQUIRED = ("filesystem", "loadavg", "netdev", "textfile", "time")
+# Where the watchers of tiers write.
+_WATCHED = {"database": posixpath.dirname(FIGURES), "replicated_storage": RUN}
 # A file system whose server is gone would block the scrape.
 _NO_FILE_SYSTEMS = (
     "^(autofs|binfmt_misc|bpf|ceph|cgroup2?|configfs|debugfs|devpts|devtmpfs|fuse.*|hugetlbfs|iso9660|mqueue|nfs4?|nfsd"
@@ -45,17 +48,18 @@ def configure(role: Role, release: str = "") -> dict[str, Any]:
         "daemons": [{"unit": f"prometheus-{name}-exporter", "arguments": words} for name, words in daemons.items()],
         "ports": exporters(node["tiers"]),
         "units": list(dict.fromkeys(unit for tier in node["tiers"] for unit in TIERS[tier].units)),
-        "links": _links(role) if "database" in node["tiers"] else [],
+        "links": _links(role),
         "scrapers": sorted({*sources, node["management_address"]}),
     }
 
 
 def _links(role: Role) -> list[dict[str, str]]:
-    """Return the links to a database member's folders with textfiles.
+    """Return the links to the folders with textfiles, where a host has more than one.
 
-    The watcher's file comes and goes with MariaDB, and a link to the file itself would be an error in each scrape.
+    A watcher's file comes and goes with its daemon, and a link to the file itself would be an error in each scrape.
     """
-    folders = {"node": role.variable("__exporter_textfiles"), "database": posixpath.dirname(FIGURES)}
+    watched = {tier: folder for tier, folder in _WATCHED.items() if tier in role.node["tiers"]}
+    folders = {"node": role.variable("__exporter_textfiles"), **watched} if watched else {}
     return [{"path": f"{role.variable('__exporter_links')}/{name}", "src": src} for name, src in folders.items()]
 
 
@@ -64,8 +68,7 @@ def _arguments(role: Role, node: Mapping[str, Any], release: str) -> dict[str, l
     listen = {name: endpoint(node["management_address"], port) for name, port in exporters(node["tiers"]).items()}
     collectors = dict.fromkeys([*role["collectors"], *_REQUIRED, *["ipvs"] * ("directors" in node["tiers"])])
     # The collector reads all folders that match a pattern.
-    member = "database" in node["tiers"]
-    textfiles = f"{role.variable('__exporter_links')}/*" if member else role.variable("__exporter_textfiles")
+    textfiles = f"{role.variable('__exporter_links')}/*" if _links(role) else role.variable("__exporter_textfiles")
     daemons = {
         "node": [
             f"--web.listen-address={listen['node']}",

@@ -4,10 +4,42 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from ansible.module_utils.parsing.convert_bool import boolean
 
 from ._fields import Problems
-from ._role import Role
+from ._role import Role, role_file
+from ._topology.model import endpoint, family
+
+
+def configure(role: Role, release: str = "") -> dict[str, Any]:
+    """Return, given the host's Debian release, what it needs to drain a director that serves and shuts down."""
+    if not release:
+        return {"errors": ""}
+    topology, node = role.topology, role.node
+    serving, port = list(topology["handover"]["serving"]), topology["handover"]["port"]
+    others = [one["address"] for one in topology["directors"] if one["name"] != role.host]
+    sources = {family(one): one for one in reversed([node["address"], *node["addresses"]])}
+    php = role.other("php")["version"] or role_file("php", "vars/main")["__php_versions"].get(release)
+    return {
+        "errors": "",
+        # Only among several directors do heartbeats take it out of the table, however short its reboot is.
+        "drains": bool(serving and others),
+        "listen": endpoint(node["address"], port),
+        "needed_units": [
+            f"php{php}-fpm.service",
+            *(f"ha-web-vip@{vip}.service" for vip in node["local_vips"]),
+            *(mount["unit"] for mount in node["mounts"]),
+        ],
+        "shutdown": {
+            "port": port,
+            "directors": {one: sources[family(one)] for one in others if family(one) in sources},
+            "servers": [list(topology["nodes"][host]["addresses"]) for host in serving],
+            "own": node["addresses"],
+            "vips": node["local_vips"],
+        },
+    }
 
 
 def check_cluster(role: Role, problems: Problems) -> None:

@@ -67,6 +67,7 @@ def _whole(mount: Mapping[str, Any]) -> dict[str, Any]:
         **mount,
         "type": kind,
         "external": bool(mount.get("external")),
+        "replicated": bool(mount.get("replicated")),
         "distributed": not kind.startswith("nfs"),
         "servers": [mount["server"], *(mount.get("further_servers") or ())],
         "port": (said.get("port", "").isdigit() and int(said["port"])) or port,

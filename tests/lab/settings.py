@@ -85,6 +85,7 @@ NODE_STACK = (
     "redis-server",
     "memcached",
     "nfs-kernel-server",
+    "glusterfs-server",
     "mariadb-server",
     "mariadb-backup",
     "galera-arbitrator-4",

@@ -1,27 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Find the former hosts and the clients of the database
-  hosts: "{{ groups | lvs.ha_web.cluster_groups(retired=true) }}"
-  gather_facts: false
-  tags: [mariadb]
-  tasks:
-    - name: Look for files of the database
-      ansible.builtin.find:
-        paths: [/etc, /etc/sysctl.d]
-        patterns: [ha-web-database, ha-web-garbd, 60-ha-web-database.conf]
-        file_type: any
-      register: ha_web_database_traces
-
-    - name: Group the hosts that leave the database
-      ansible.builtin.group_by:
-        key: ha_web_former_{{ item.tier }}
-      loop: "{{ traces | selectattr('path', 'in', ha_web_database_traces.files | map(attribute='path'))
-        | rejectattr('tier', 'in', ha_web_topology.nodes[inventory_hostname].tiers | default([])) }}"
-      vars:
-        traces: [{tier: database, path: /etc/ha-web-database}, {tier: arbitrator, path: /etc/ha-web-garbd}]
-      changed_when: false
-
 - name: Check the database
   hosts: "{{ ['ha_web_database', 'ha_web_former_database'] | select('in', groups) }}"
   gather_facts: false
@@ -55,6 +34,6 @@
         __mariadb_leaving: "{{ groups['ha_web_former_database'] | default([]) | select('in', own)
           | map('extract', hostvars, 'ha_web_former_member') | map(attribute='address', default='') }}"
         __mariadb_clients: "{{ ha_web_topology.groups.web | map('extract', hostvars)
-          | selectattr('ha_web_database_traces.files', 'defined') | selectattr('ha_web_database_traces.files', 'search',
+          | selectattr('ha_web_traces.files', 'defined') | selectattr('ha_web_traces.files', 'search',
           '60-ha-web') | map(attribute='inventory_hostname') }}"
       when: "'ha_web_database' in group_names"

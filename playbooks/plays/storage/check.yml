@@ -32,3 +32,18 @@
         apply: {tags: [nfs]}
       tags: [nfs]
       when: ha_web_topology.nodes[inventory_hostname].mounts | selectattr('external') | length > 0
+
+- name: Check replicated storage
+  hosts: "{{ ['replicated_storage'] | select('in', groups) }}"
+  gather_facts: false
+  any_errors_fatal: true
+  tags: [glusterfs, nfs]
+  tasks:
+    - name: Check hosts and bricks
+      ansible.builtin.include_role:
+        name: lvs.ha_web.glusterfs
+        tasks_from: inspect
+        apply: {tags: [glusterfs, nfs]}
+      vars:
+        # Skips the role packages, which may install something.
+        packages_installed: {}

@@ -9,3 +9,13 @@
       vars:
         __nfs_keeps_clients: true
       tags: [nfs]
+
+- name: Replicated storage
+  hosts: "{{ ['replicated_storage'] | select('in', groups) }}"
+  gather_facts: false
+  any_errors_fatal: true
+  roles:
+    - role: lvs.ha_web.glusterfs
+      vars:
+        __glusterfs_in_site: true
+      tags: [glusterfs, nfs]

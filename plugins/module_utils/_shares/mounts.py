@@ -25,6 +25,13 @@ UNITS = Path("/etc/systemd/system")
 _CONNECT_S = 5
 _MOUNT_S = 40
 _MNT_DETACH, _MS_BIND = 2, 4096
+# Parts of GlusterFS' client, and the options that turn them off.
+_CACHES = {
+    "quick-read": "performance.quick-read",
+    "md-cache": "performance.stat-prefetch",
+    "io-cache": "performance.io-cache",
+    "write-behind": "performance.write-behind",
+}
 # What mount or GlusterFS' log says, what that means, and the remedy.
 _REASONS = (
     (
@@ -52,6 +59,29 @@ def deployed(mount: Mount) -> dict[str, Any]:
         return {"source": said["What"], "type": said["Type"], "options": said["Options"].split(",")}
     except (FileNotFoundError, KeyError):
         return {}
+
+
+def is_same_share(source: str, mount: Mount) -> bool:
+    """Replicated storage stays the same while its hosts are replaced one by one."""
+    servers, _colon, path = source.partition(":")
+    if mount.get("replicated") and set(servers.split(",")) & set(mount["servers"]):
+        return bool(path == mount["source"].partition(":")[2])
+    return bool(source == mount["source"])
+
+
+def cache_remedies(run: Run, mount: Mount, folder: str) -> list[str]:
+    """Return the commands that turn off those caches of a GlusterFS volume that ignore locks.
+
+    Its client lists what it is made of. One that does not answer tells nothing.
+    """
+    if mount["type"] != "glusterfs" or "ro" in mount["options"]:
+        return []
+    volume = mount["source"].partition(":")[2].strip("/").partition("/")[0]
+    listing = 'ls "$0" >"$1" 2>&1 & for _ in $(seq 30); do kill -0 $! 2>/dev/null || break; sleep 0.1; done'
+    with tempfile.NamedTemporaryFile("w+", dir="/run") as file:
+        run(["sh", "-c", listing, f"{folder}/.meta/graphs/active", file.name])
+        parts = file.read().split()
+    return [f"gluster volume set {volume} {key} off" for part, key in _CACHES.items() if f"{volume}-{part}" in parts]
 
 
 def is_mounted(path: str) -> bool:

@@ -184,6 +184,8 @@ def _kernel(node: str, said: Mapping[str, Any], read: Mapping[str, Any]) -> Iter
 
 def _source(source: str, mount: Mapping[str, Any]) -> str:
     """What of a source stays as it was written: GlusterFS drops a slash, and Ceph names its servers anew."""
+    if mount.get("replicated"):
+        return source.partition(":")[2].lstrip("/")
     return source.partition("/")[2] if mount.get("type") == "ceph" else source.replace(":/", ":")
 
 

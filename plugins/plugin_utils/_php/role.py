@@ -49,6 +49,8 @@ def check_cluster(role: Role, problems: Problems) -> None:
         return
     mounts = {one["name"]: one["path"] for one in role.node["mounts"]}
     exports = [one for node in role.topology["nodes"].values() for one in node["exports"] if one["name"] in mounts]
+    volumes = role.topology["replicated_storage"]["volumes"]
+    exports += [{**one, "name": one["share"], "options": []} for one in volumes if one["share"] in mounts]
     for pool in php["identities"]:
         for share in exports:
             if pool["session_path"].startswith(f"{mounts[share['name']]}/") and not _may_enter(pool, share):

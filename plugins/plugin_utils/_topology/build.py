@@ -10,6 +10,7 @@ from dataclasses import replace
 from .clusters import Groups, clusters, overlaps, without_web
 from .database import tier as database
 from .declared.inventory import Inventory, Reader
+from .derived.single_points import single_points
 from .derived.topology import derive
 from .model import Topology, TopologyError
 from .rules.validation import validate
@@ -28,6 +29,8 @@ def build(inventory: Inventory) -> Topology:
     topology = derive(declared, [tier.open_ports for tier in _PACKAGES])
     for tier in _PACKAGES:
         tier.derive(topology, declared)
+    topology.single_points.extend(single_points(declared))
+    topology.summary.extend(f"single point of failure: {words}" for words in topology.single_points)
     return topology
 
 

@@ -454,6 +454,8 @@ class Handover:
     # their own IPVS does not know.
     serving: list[str]
     stand_ins: dict[str, str]
+    # Where directors learn that one of these shuts down.
+    port: int = 8849
 
 
 @dataclass(frozen=True)
@@ -540,6 +542,7 @@ class Mount:
     type: str
     further_servers: list[str]
     external: bool
+    replicated: bool = False
 
 
 @dataclass(frozen=True)
@@ -550,6 +553,25 @@ class Share:
     server: str
     mount: str
     clients: list[str]
+
+
+@dataclass(frozen=True)
+class Volume:
+    """A share on replicated storage. Its clients are addresses."""
+
+    share: str
+    clients: list[str]
+    owner: str
+    group: str
+    mode: str
+
+
+@dataclass
+class ReplicatedStorage:
+    """The hosts have their addresses by their names."""
+
+    hosts: dict[str, str] = field(default_factory=dict)
+    volumes: list[Volume] = field(default_factory=list)
 
 
 @dataclass(frozen=True)
@@ -653,6 +675,9 @@ class Topology:
     tiers: list[Tier]
     groups: dict[str, list[str]]
     database: Database = field(default_factory=Database)
+    replicated_storage: ReplicatedStorage = field(default_factory=ReplicatedStorage)
+    # What the cluster would not survive, a sentence for each.
+    single_points: list[str] = field(default_factory=list)
     # Empty for the only one of an inventory.
     cluster: str = ""
 

@@ -47,6 +47,13 @@ TIERS = {
         # The group database, if it has a VIP.
         Tier("database", "ha_web_database", "Database", ["mariadb"], ["mariadb", "ha-web-database-watcher"]),
         Tier("storage", "storage", "Storage", ["nfs"], ["nfs-server"]),
+        Tier(
+            "replicated_storage",
+            "replicated_storage",
+            "Replicated storage",
+            ["glusterfs"],
+            ["glusterd", "ha-web-glusterfs-watcher"],
+        ),
         Tier("monitor", "monitor", "Monitor", []),
     )
 }

@@ -17,6 +17,22 @@ __handover_steps:
     restarts: ha-web-handover
   - systemd_service: {name: ha-web-handover, state: started, enabled: true}
     status: "{{ __handover_program }} status"
+  # A director that serves drains itself on all directors before it shuts down.
+  - copy: {src: shutdown.py, dest: "{{ __handover_shutdown }}"}
+    present: &drains "{{ __handover_config.drains }}"
+  - copy: {content: "{{ __handover_config.shutdown | to_nice_json }}", dest: "{{ __handover_folder }}/shutdown.json"}
+    present: *drains
+  - template: {src: ha-web-drain@.service.j2, dest: /etc/systemd/system/ha-web-drain@.service}
+    present: *drains
+  - template: {src: ha-web-drain.socket.j2, dest: /etc/systemd/system/ha-web-drain.socket}
+    restarts: ha-web-drain.socket
+    present: *drains
+  - systemd_service: {name: ha-web-drain.socket, state: started, enabled: true}
+    present: *drains
+  - template: {src: ha-web-shutdown.service.j2, dest: /etc/systemd/system/ha-web-shutdown.service}
+    present: &serves "{{ __handover_config.drains and __handover_serves }}"
+  - systemd_service: {name: ha-web-shutdown, state: started, enabled: true}
+    present: *serves
 __handover_role: {name: handover}
 
 __handover_wanted: "{{ __handover_offers | length > 0 }}"
@@ -37,3 +53,5 @@ __handover_balanced_dscp: 61
 
 __handover_folder: /etc/ha-web
 __handover_program: /usr/local/lib/ha-web/handover
+__handover_shutdown: /usr/local/lib/ha-web/shutdown
+__handover_config: "{{ lookup('lvs.ha_web.role', 'handover', release=ansible_facts['distribution_major_version']) }}"

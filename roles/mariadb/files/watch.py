@@ -3,13 +3,14 @@
 """Tells keepalived whether this member may be the writer: watch.py MEMBER.JSON
 
 It also ends the clients' connections when the VIP has left, ends a server that has a full disk or must join anew,
-and writes the figures for the monitor. It starts no process, since it asks five times a second.
+and writes the figures for the monitor. It asks five times a second, so it starts no process for that.
 """
 
 from __future__ import annotations
 
 import os
 import signal
+import subprocess
 import sys
 import time
 from contextlib import suppress
@@ -21,6 +22,7 @@ from member import Config, free_mib, read_config, serves, status
 from vip import holds, usable_as_source
 
 _PAUSE_S = 0.2
+_FINISH_S = 2
 _RELEASE_S = 2
 _STANDBY_S = 60
 _DISCONNECTED_S = 10
@@ -30,6 +32,13 @@ _FIGURES_S = 5
 def replace(path: str, text: str) -> None:
     Path(f"{path}.new").write_text(text, encoding="utf-8")
     Path(f"{path}.new").replace(path)
+
+
+def clients(connection: pymysql.Connection[Any]) -> list[int]:
+    """Return the numbers of the connections over TCP."""
+    with connection.cursor() as cursor:
+        cursor.execute("SHOW PROCESSLIST")
+        return [row[0] for row in cursor.fetchall() if ":" in row[2]]
 
 
 def kill(connection: pymysql.Connection[Any]) -> None:
@@ -70,6 +79,8 @@ class Watcher:
 
     def _look(self, connection: pymysql.Connection[Any]) -> None:
         found = status(connection)
+        if self._stopping and self._writer and not self._reason and int(found.get("cluster_size", 0)) > 1:
+            self._let_clients_finish(connection)
         if self._has_given_up(found):
             self._tell("restarting, since Galera has closed its connection to the cluster")
             kill(connection)
@@ -114,16 +125,22 @@ class Watcher:
             print(f"<4>Cannot be the writer: {reason}." if reason else "<5>Can be the writer.", flush=True)
             self._reason = reason
 
+    def _let_clients_finish(self, connection: pymysql.Connection[Any]) -> None:
+        """New connections get no answer meanwhile. TCP repeats them, and finds the next writer."""
+        element = f"{{ {self._config['vip']} timeout {_FINISH_S + _RELEASE_S}s }}"
+        subprocess.run(["/usr/sbin/nft", "add", "element", "inet", "ha_web_database", "closing", element], check=False)
+        end = time.monotonic() + _FINISH_S
+        while clients(connection) and time.monotonic() < end:
+            time.sleep(_PAUSE_S / 10)
+        self._stopping = time.monotonic()
+
     def _disconnect_clients(self, connection: pymysql.Connection[Any]) -> None:
         """Their open transactions and locks would stay until TCP gives up, and they would wait for their answers."""
-        with connection.cursor() as cursor:
-            cursor.execute("SHOW PROCESSLIST")
-            clients = [row[0] for row in cursor.fetchall() if ":" in row[2]]
-            with usable_as_source(self._config["vip"]):
-                for number in clients:
-                    # It may have ended, or be committing.
-                    with suppress(pymysql.MySQLError):
-                        cursor.execute("KILL CONNECTION %s", (number,))
+        with connection.cursor() as cursor, usable_as_source(self._config["vip"]):
+            for number in clients(connection):
+                # It may have ended, or be committing.
+                with suppress(pymysql.MySQLError):
+                    cursor.execute("KILL CONNECTION %s", (number,))
 
     def _show(self, found: dict[str, str]) -> None:
         """At once where the state has changed."""

@@ -14,3 +14,4 @@ nfs_only_version4: true
 nfs_check_timeout: 2
 nfs_detach_after: 5
 nfs_storage_counts: false
+nfs_replicated_storage_counts: true

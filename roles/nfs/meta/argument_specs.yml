@@ -47,6 +47,7 @@ argument_specs:
           type: {description: As for mount(8); V(nfs4) by default., type: str, choices: [nfs4, nfs, glusterfs, ceph]}
           further_servers: {description: Fallback servers., type: list, elements: str}
           external: {description: Whether to test-mount the share before deployment., type: bool}
+          replicated: {description: Whether it is on the cluster's replicated storage., type: bool}
       nfs_secrets:
         description: The keys of shares on CephFS, by the names of the shares. Keep them in a vault.
         version_added: 0.4.0
@@ -107,6 +108,13 @@ argument_specs:
           - The site is then down when all web servers lose their storage.
         type: bool
         default: false
+      nfs_replicated_storage_counts:
+        description:
+          - The same for replicated storage, which a web server lacks when it has just booted or was cut off.
+          - A share that only waits for a lost host does not count as missing.
+        version_added: 0.5.0
+        type: bool
+        default: true
   server:
     short_description: Export folders
     version_added: 0.2.0

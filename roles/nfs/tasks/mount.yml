@@ -48,12 +48,24 @@
   register: __nfs_mounted
 
 - name: Remount the shares whose settings have changed
-  lvs.ha_web.ensure:
-    steps:
-      - systemd_service: {name: "{item}", state: stopped}
-        each: "{{ __nfs_mounted.unread }}"
-      - systemd_service: {name: ha-web-storage, state: restarted}
   when: __nfs_mounted.unread | length > 0
+  vars:
+    switched: "{{ __nfs_client.mounts | selectattr('type', 'eq', 'glusterfs')
+      | selectattr('unit', 'in', __nfs_mounted.unread) }}"
+  block:
+    # Mounts of NFS would share their options with those that they replace.
+    - name: Replace mounts of GlusterFS without a gap
+      lvs.ha_web.shares:
+        mounts: "{{ switched }}"
+        state: switched
+      when: switched | length > 0
+
+    - name: Unmount the other shares, and restart the storage watcher
+      lvs.ha_web.ensure:
+        steps:
+          - systemd_service: {name: "{item}", state: stopped}
+            each: "{{ __nfs_mounted.unread | difference(switched | map(attribute='unit')) }}"
+          - systemd_service: {name: ha-web-storage, state: restarted}
 
 # A server that is down is no reason to leave a web server as it is.
 - name: Read the storage watcher's status

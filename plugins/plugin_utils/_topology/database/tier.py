@@ -175,8 +175,7 @@ def derive(topology: Topology, declared: Declaration) -> None:
     database.users = [DatabaseUser(x.name, x.databases, x.privileges, _clients(declared, x)) for x in wanted.users]
     if wanted.members:
         votes = "".join(f", arbitrator {host}" for host in wanted.arbitrators)
-        alone = ": one member, without failover" if len(wanted.members) == 1 else ""
-        topology.summary.append(f"database: {wanted.vip}:{CLIENT_PORT} on {' '.join(wanted.members)}{votes}{alone}")
+        topology.summary.append(f"database: {wanted.vip}:{CLIENT_PORT} on {' '.join(wanted.members)}{votes}")
     if far := [host for host, address in database.members.items() if not _beside_vip(declared, address)]:
         topology.warnings.append(
             f"{names(far)}: probably not in the network of {VIP}, so clients would not reach the writer there. "

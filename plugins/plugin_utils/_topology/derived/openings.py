@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from ..declared.declaration import Declaration
 from ..declared.protocols import FTP, FTP_DATA
-from ..model import CHECKED_OVER, FAMILIES, Bfd, Opening, SyncDaemon, Topology, VirtualRouter, VirtualService, family
+from ..model import CHECKED_OVER, FAMILIES, Bfd, Handover, Opening, SyncDaemon, Topology, VirtualRouter, VirtualService, family
 from ..tiers import exporters
 from .routers import sending_addresses
 from .services import Serving, servers_of
@@ -38,7 +38,7 @@ class Openings:
         item: str,
         version: str,
         protocol: str,
-        port: int = 0,
+        port: int | str = 0,
         *,
         sources: Iterable[str] = (),
         destinations: Iterable[str] = (),
@@ -82,6 +82,7 @@ def openings(
     _vrrp(found, routers)
     _bfd(found, holders, topology.bfd)
     _sync(found, directors, topology.sync_daemon)
+    _shutdown(found, declared, topology.handover)
     for service, spoken_to in services:
         servers = list(servers_of(service))
         for offer, at in [(service, servers), *_ftp_data(service, servers)]:
@@ -147,6 +148,14 @@ def _sync(found: dict[str, Openings], directors: Mapping[str, list[str]], daemon
             destinations=[SYNC_GROUP],
             interface=daemon.interface,
         )
+
+
+def _shutdown(found: dict[str, Openings], declared: Declaration, handover: Handover) -> None:
+    """A director that serves tells the others before it shuts down."""
+    for name in declared.directors:
+        to = declared.addresses[name]
+        if senders := [one for host in handover.serving if host != name and (one := declared.address(host, family(to)))]:
+            found[name].add("shutdown", "handover", family(to), "tcp", handover.port, sources=senders, destinations=[to])
 
 
 def _caches(found: dict[str, Openings], declared: Declaration) -> None:

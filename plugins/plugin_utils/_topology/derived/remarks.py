@@ -86,8 +86,6 @@ def _of_checks(service: DeclaredService) -> Iterator[str]:
 
 
 def notes(declared: Declaration) -> Iterator[str]:
-    if len(declared.directors) == 1:
-        yield f"{declared.directors[0]} is the only director: nothing takes over when it fails."
     web = set(declared.web)
     http = [service for service in declared.services if any(map(service.speaks_http, service.ports))]
     if not declared.sessions_declared and any(

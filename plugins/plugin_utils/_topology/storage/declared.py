@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -33,9 +33,11 @@ SHARE_KEYS = (
     "export_options",
     "mount_options",
 )
-TYPES = ("nfs", "glusterfs", "cephfs")
+TYPES = ("nfs", "replicated", "glusterfs", "cephfs")
+REPLICATED = "replicated_storage"
 # What a storage host is told; others have their own administrators.
 _OF_THE_SERVER = ("owner", "group", "mode", "squash", "anonuid", "anongid", "export_options")
+_OF_NFS = ("server", "path", "squash", "anonuid", "anongid", "export_options")
 _DNS_NAME = re.compile(r"([A-Za-z0-9][A-Za-z0-9-]*\.)*[A-Za-z][A-Za-z0-9-]*")
 SQUASHES = ("root", "all", "none")
 IDS = (0, 2**32 - 2)
@@ -47,6 +49,13 @@ OPTION = re.compile(r"[a-z][a-z0-9_-]*(=[A-Za-z0-9_.:/-]+)?")
 
 # What the collection decides, or another key does.
 _VERSION_TAKEN = dict.fromkeys(("vers", "nfsvers", "minorversion"), "Only version 4.2 is supported.")
+_REPLICATED_TAKEN = {
+    "direct-io-mode": "Without direct I/O, what is written under a lock is lost.",
+    **dict.fromkeys(
+        ("vers", "nfsvers", "actimeo", "ac", "noac", "soft", "softerr", "hard", "timeo", "retrans", "rsize", "wsize"),
+        "It is an option of NFS, and the share is on replicated storage. Remove it.",
+    ),
+}
 _MOUNT_TAKEN = {
     "name": "Write it as the share's user.",
     "secret": "Everybody could read it there. Put it into nfs_secrets.",
@@ -97,6 +106,15 @@ class DeclaredShare:
     user: str
 
     @property
+    def replicated(self) -> bool:
+        return self.type == "replicated"
+
+    @property
+    def exported(self) -> bool:
+        """Whether a host of the group storage serves it."""
+        return not self.external and not self.replicated
+
+    @property
     def version3(self) -> bool:
         return self.type == "nfs" and bool({"vers=3", "nfsvers=3"} & set(self.mount_options))
 
@@ -107,18 +125,22 @@ def read_root(problems: Problems, value: Any) -> str:
 
 
 def read_shares(
-    problems: Problems, value: Any, root: str, storage: Sequence[str], hosts: Hosts
+    problems: Problems, value: Any, root: str, groups: Mapping[str, Sequence[str]], hosts: Hosts
 ) -> Iterator[DeclaredShare]:
-    """Where nobody says anything and a storage host exists, there is one share."""
-    if value is None and storage:
+    """Where nobody says anything and the cluster has storage, there is one share."""
+    storage, replicas = groups["storage"], groups[REPLICATED]
+    if value is None and (storage or replicas):
         value = [{"name": DEFAULT_SHARE}]
     for name, entry in entries(problems, "ha_web_shares", value, SHARE_KEYS, "{name: shared}"):
-        kind = entry.choice("type", TYPES, "nfs")
-        external = _external(entry, kind, storage)
+        kind = entry.choice("type", TYPES, "replicated" if replicas and "server" not in entry else "nfs")
+        if kind == "replicated":
+            _refuse_keys_of_nfs(entry, storage)
+        external = () if kind == "replicated" else _external(entry, kind, storage)
+        server = ", ".join(replicas if kind == "replicated" else external)
         yield DeclaredShare(
             item=entry.item,
             name=name,
-            server=", ".join(external) or str(entry.get("server", next(iter(storage), ""))),
+            server=server or str(entry.get("server", next(iter(storage), ""))),
             path=_their_path(entry, kind) if external else _path(entry, "path", f"{root}/{name}"),
             mount=_path(entry, "mount", f"{MOUNTS}/{name}"),
             clients=_clients(entry, hosts),
@@ -130,11 +152,23 @@ def read_shares(
             anonuid=entry.integer("anonuid", IDS, 65534),
             anongid=entry.integer("anongid", IDS, 65534),
             export_options=_options(entry, "export_options", _EXPORT_TAKEN),
-            mount_options=_options(entry, "mount_options", _MOUNT_TAKEN | ({} if external else _VERSION_TAKEN)),
+            mount_options=_options(entry, "mount_options", _MOUNT_TAKEN | _decided(kind, external)),
             type=kind,
             external=external,
             user=_user(entry, kind),
         )
+
+
+def _refuse_keys_of_nfs(entry: Entry, storage: Sequence[str]) -> None:
+    stay = ", or keep the share on the storage host: type: nfs" if storage else ""
+    for key in _OF_NFS:
+        if key in entry:
+            entry.problem(f"{key} is not for a share on replicated storage.", f"Remove it{stay}.")
+
+
+def _decided(kind: str, external: Sequence[str]) -> dict[str, str]:
+    """Return the mount options that our own servers need as they are, or do not know."""
+    return _REPLICATED_TAKEN if kind == "replicated" else {} if external else _VERSION_TAKEN
 
 
 def _external(entry: Entry, kind: str, storage: Sequence[str]) -> tuple[str, ...]:

@@ -8,9 +8,10 @@ import re
 import uuid
 from collections.abc import Iterable
 
+from ....module_utils._glusterfs.layout import volume_of
 from ..declared.declaration import Declaration
-from ..model import Export, Mount, bracketed, family
-from .declared import DeclaredShare
+from ..model import Export, Mount, Volume, bracketed, family
+from .declared import REPLICATED, DeclaredShare
 
 # A share keeps its file handles when its files move to another disk or host.
 _FSIDS = uuid.UUID("7c1fc9ab-0f3a-4d0c-9d0e-6a2b0c7f4d51")
@@ -24,7 +25,8 @@ _SQUASHES = {
 # waits for ever loses all its workers. Attributes are asked for each time: what one host writes, all see at once.
 _ONLY_DATA = ("noatime", "nosuid", "nodev", "noexec")
 MOUNT_OPTIONS = ("softerr", "timeo=30", "retrans=1", "actimeo=0", *_ONLY_DATA)
-_GLUSTERFS_OPTIONS = ("attribute-timeout=0", "entry-timeout=0", *_ONLY_DATA)
+# Without direct I/O a program reads, under its lock, what the kernel has cached before.
+_GLUSTERFS_OPTIONS = ("attribute-timeout=0", "entry-timeout=0", "direct-io-mode=enable", *_ONLY_DATA)
 # A client that was thrown out for its silence comes back by itself.
 _CEPHFS_OPTIONS = ("recover_session=clean", *_ONLY_DATA)
 EXPORT_OPTIONS = ("sync", "no_subtree_check")
@@ -46,7 +48,7 @@ _STANDS_FOR = {option: alike[0] for alike in _ALIKE for option in alike}
 
 def reached_at(declared: Declaration, share: DeclaredShare, client: str) -> tuple[str, str] | None:
     """The address at which a client reaches a storage host, and the one that it comes from."""
-    if share.external:
+    if not share.exported:
         return None
     for address in declared.addresses_of(share.server):
         if own := declared.address(client, family(address)):
@@ -67,7 +69,20 @@ def exports(declared: Declaration, host: str) -> list[Export]:
             mode=share.mode,
         )
         for share in declared.shares
-        if share.server == host and not share.external
+        if share.server == host and share.exported
+    ]
+
+
+def replicas(declared: Declaration) -> dict[str, str]:
+    """Return the addresses of the hosts of replicated storage."""
+    return {host: declared.address(host, "ipv4") for host in declared.groups[REPLICATED]}
+
+
+def volumes(declared: Declaration) -> list[Volume]:
+    return [
+        Volume(one.name, [declared.address(client, "ipv4") for client in one.clients], one.owner, one.group, one.mode)
+        for one in declared.shares
+        if one.replicated
     ]
 
 
@@ -76,6 +91,8 @@ def mounts(declared: Declaration, host: str) -> list[Mount]:
     for share in declared.shares:
         if host in share.clients and share.external:
             found.append(_mount(share, share.external, share.path))
+        elif host in share.clients and share.replicated:
+            found.append(_mount(share, replicas(declared).values(), f"/{volume_of(share.name)}"))
         elif host in share.clients and (reached := reached_at(declared, share, host)):
             found.append(_mount(share, reached[:1], _below_root(declared, share)))
     return found
@@ -87,6 +104,10 @@ def _mount(share: DeclaredShare, servers: Iterable[str], path: str) -> Mount:
     if share.type == "glusterfs":
         kind, usual = "glusterfs", [access, *_GLUSTERFS_OPTIONS]
         usual += [f"backup-volfile-servers={':'.join(further)}"] if further else []
+    elif share.replicated:
+        # In any order of the group, the same source.
+        kind, usual, named = "glusterfs", [access, *_GLUSTERFS_OPTIONS], sorted([first, *further])
+        first, *further = named
     elif share.type == "cephfs":
         kind, usual = "ceph", [access, f"name={share.user}", *_CEPHFS_OPTIONS]
         named += further
@@ -104,6 +125,7 @@ def _mount(share: DeclaredShare, servers: Iterable[str], path: str) -> Mount:
         type=kind,
         further_servers=further,
         external=bool(share.external),
+        replicated=share.replicated,
     )
 
 

@@ -7,32 +7,18 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Iterator
 
+from ....module_utils._glusterfs.layout import COPIES, volume_of
 from ....module_utils._problems import Problem
 from ..._fields import ip
 from ..declared.declaration import Declaration
 from ..declared.fields import names
 from ..rules.findings import same_names, shared_values
-from .declared import DeclaredShare
+from .declared import REPLICATED, DeclaredShare
+from .paths import belongs_to_the_system
 from .derived import reached_at
 
-# The system's own: nothing is mounted over these or below them, and nothing here is given away.
-_SYSTEM: tuple[str, ...] = (
-    "/bin",
-    "/boot",
-    "/dev",
-    "/etc",
-    "/lib",
-    "/lib32",
-    "/lib64",
-    "/libx32",
-    "/proc",
-    "/root",
-    "/run",
-    "/sbin",
-)
-_SYSTEM += ("/sys", "/usr", "/var/cache", "/var/lib/dpkg", "/var/lib/apt", "/var/lib/nfs", "/var/run", "/var/log")
-# A place of their own lies below these.
-_PARENTS = ("/home", "/media", "/mnt", "/opt", "/srv", "/srv/ha-web", "/tmp", "/var", "/var/lib", "/var/tmp")
+# GlusterFS puts the names of volume and brick into one file name.
+_LONGEST_NAME = 80
 NAME_HOSTS = "Name hosts of the inventory; by default they are those of the group web."
 
 
@@ -43,7 +29,40 @@ def storage_hosts_have_nothing_else_to_do(declared: Declaration) -> Iterator[Pro
     ):
         for name in declared.groups[group]:
             if name in declared.groups["storage"]:
-                yield Problem(name, f"is in both groups, {group} and storage.", f"Use separate hosts: {why}")
+                remedy = f"Use separate hosts: {why} Or put three hosts into the group {REPLICATED} instead."
+                yield Problem(name, f"is in both groups, {group} and storage.", remedy)
+
+
+def replicated_storage_has_three_hosts(declared: Declaration) -> Iterator[Problem]:
+    hosts = declared.groups[REPLICATED]
+    if len(hosts) != COPIES and (hosts or any(share.replicated for share in declared.shares)):
+        yield Problem(
+            f"group {REPLICATED}",
+            f"has {names(hosts) or 'no host'}, and each file has three copies.",
+            "Put exactly three hosts into it. They may be web servers; all others mount from them.",
+        )
+    for host in hosts:
+        if host in declared.retired:
+            remedy = f"Remove it from retired to have it serve, or put another host in its place in {REPLICATED}."
+            yield Problem(host, f"is in both groups, {REPLICATED} and retired.", remedy)
+
+
+def replicated_storage_speaks_ipv4(declared: Declaration) -> Iterator[Problem]:
+    clients = (client for share in declared.shares if share.replicated for client in share.clients)
+    hosts = dict.fromkeys([*declared.groups[REPLICATED], *clients])
+    if without := [host for host in hosts if host in declared.addresses and not declared.address(host, "ipv4")]:
+        remedy = "Set ha_web_address to one, and ha_web_address6 to the other."
+        yield Problem(names(without), "needs an IPv4 address for replicated storage.", remedy)
+
+
+def replicated_shares_can_name_volumes(declared: Declaration) -> Iterator[Problem]:
+    for share in declared.shares:
+        if share.replicated and len(share.name) > _LONGEST_NAME:
+            yield Problem(share.item, "its name is too long for GlusterFS.", f"Use {_LONGEST_NAME} characters at most.")
+    replicated = [share for share in declared.shares if share.replicated and share.name]
+    by_volume = ((share.item, volume_of(share.name)) for share in {one.name: one for one in replicated}.values())
+    for volume, items in shared_values(by_volume):
+        yield Problem(names(items), f"would both be the volume {volume}.", "Let their names differ in more than dots.")
 
 
 def shares_have_a_server(declared: Declaration) -> Iterator[Problem]:
@@ -51,7 +70,9 @@ def shares_have_a_server(declared: Declaration) -> Iterator[Problem]:
         yield Problem(
             "group storage",
             "missing or empty, and ha_web_shares declares shares.",
-            "Put the storage host into the inventory group storage, or give each share the address of its server.",
+            "For replicated storage, leave out the shares' server and type."
+            if declared.groups[REPLICATED]
+            else "Put the storage host into the inventory group storage, or give each share the address of its server.",
         )
         return
     for share in _own(declared):
@@ -59,12 +80,19 @@ def shares_have_a_server(declared: Declaration) -> Iterator[Problem]:
             yield Problem(
                 share.item,
                 f'server "{share.server}" is not in the group storage.',
-                f"Use one of: {', '.join(declared.groups['storage'])}; or the address of a server of somebody else.",
+                "For replicated storage, leave server out."
+                if share.server in (REPLICATED, *declared.groups[REPLICATED])
+                else f"Use one of: {', '.join(declared.groups['storage'])}; or the address of a server of somebody else.",
             )
 
 
 def servers_of_others_are_no_storage_hosts(declared: Declaration) -> Iterator[Problem]:
     for share in declared.shares:
+        for host in declared.groups[REPLICATED]:
+            if {host, *declared.addresses_of(host)} & set(share.external):
+                remedy = f"Leave out server, type and path, or take the hosts out of the group {REPLICATED}."
+                yield Problem(share.item, f"its server is {host}, which has only the collection's volumes.", remedy)
+                break
         for host in declared.groups["storage"]:
             if {host, *declared.addresses_of(host)} & set(share.external):
                 yield Problem(
@@ -123,7 +151,7 @@ def nothing_of_the_system_is_shared(declared: Declaration) -> Iterator[Problem]:
     paths += [(share.item, "path", share.path) for share in _own(declared)]
     paths += [(share.item, "mount", share.mount) for share in declared.shares]
     for item, key, path in paths:
-        if path in _PARENTS or any(_below(path, system) for system in _SYSTEM):
+        if belongs_to_the_system(path):
             yield Problem(item, f"{key} {path} belongs to the system.", "Choose a folder of its own: /srv/files.")
 
 
@@ -155,7 +183,7 @@ def shares_differ(declared: Declaration) -> Iterator[Problem]:
 
 
 def _own(declared: Declaration) -> list[DeclaredShare]:
-    return [share for share in declared.shares if not share.external]
+    return [share for share in declared.shares if share.exported]
 
 
 def _below(path: str, folder: str) -> bool:

@@ -8,14 +8,15 @@ from contextlib import suppress
 from itertools import product
 from typing import Any
 
+from ....module_utils._glusterfs.layout import BRICK_PORTS, MANAGEMENT_PORT
 from ..._application import derived as applications
 from ..declared.declaration import Declaration
 from ..declared.inventory import Inventory, Reader, UnreadableError
 from ..derived.openings import Openings
 from ..model import Share, Topology, family
 from . import rules
-from .declared import read_root, read_shares
-from .derived import exports, mounts, reached_at
+from .declared import REPLICATED, read_root, read_shares
+from .derived import exports, mounts, reached_at, replicas, volumes
 
 RULES = rules
 NFS_PORT = 2049
@@ -24,12 +25,14 @@ NFS3_CLIENT_PORTS = (111, 32765, 32766)
 
 
 def read(reader: Reader, declared: Declaration) -> None:
-    inventory, found, hosts = reader.inventory, reader.found, declared.groups["storage"]
+    inventory, found = reader.inventory, reader.found
+    hosts = [*declared.groups["storage"], *declared.groups[REPLICATED]]
     root = read_root(found, reader.shared("ha_web_storage_root"))
     shares = reader.shared("ha_web_shares")
     wanted = reader.shared("ha_web_applications")
     shares = applications.shares(found, wanted, shares, bool(hosts), _pools(inventory, declared) if wanted else ())
-    declared.share_root, declared.shares = root, list(read_shares(found, shares, root, hosts, reader.hosts))
+    declared.share_root = root
+    declared.shares = list(read_shares(found, shares, root, declared.groups, reader.hosts))
     declared.clients += [client for share in declared.shares for client in share.clients]
     if hosts and any(inventory.has(host, "ha_web_applications") for host in declared.web):
         declared.sessions_declared = True
@@ -64,6 +67,10 @@ def open_ports(found: dict[str, Openings], declared: Declaration) -> None:
         if share.version3:
             for client, protocol, port in product(share.clients, ("tcp", "udp"), NFS3_CLIENT_PORTS):
                 found[client].add("storage", share.name, family(share.server), protocol, port, sources=share.external)
+    hosts = replicas(declared)
+    sources = [*hosts.values(), *(client for volume in volumes(declared) for client in volume.clients)]
+    for host, port in product(hosts, (str(MANAGEMENT_PORT), "-".join(map(str, BRICK_PORTS)))):
+        found[host].add("storage", REPLICATED, "ipv4", "tcp", port, sources=sources, destinations=[hosts[host]])
 
 
 def derive(topology: Topology, declared: Declaration) -> None:
@@ -71,3 +78,7 @@ def derive(topology: Topology, declared: Declaration) -> None:
     for name, node in topology.nodes.items():
         node.exports.extend(exports(declared, name))
         node.mounts.extend(mounts(declared, name))
+    topology.replicated_storage.hosts, topology.replicated_storage.volumes = replicas(declared), volumes(declared)
+    if hosts := declared.groups[REPLICATED]:
+        shares = " ".join(one.share for one in topology.replicated_storage.volumes) or "no share"
+        topology.summary.append(f"replicated storage: {shares} on {' '.join(hosts)}")

@@ -1,0 +1,35 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+# A small disk of its own for a folder, with the files that are in it: disk_path, disk_owner, disk_size, and disk_unit,
+# which needs it.
+---
+- name: Install the tools of ext4
+  ansible.builtin.apt:
+    name: e2fsprogs
+    install_recommends: false
+
+# A container has no udev, which would make the devices. What has reached the file outlasts the node, so needs no flush.
+- name: Mount the disk at every boot
+  ansible.builtin.copy:
+    dest: /etc/systemd/system/{{ disk_unit }}-disk.service
+    mode: "0644"
+    content: |
+      [Unit]
+      Before={{ disk_unit }}.service
+      [Service]
+      Type=oneshot
+      RemainAfterExit=yes
+      ExecStart=sh -ec 'modprobe loop; test -e /dev/loop-control || mknod /dev/loop-control c 10 237; \
+        for n in $$(seq 0 31); do test -e /dev/loop$$n || mknod /dev/loop$$n b 7 $$n; done; \
+        device=$$(losetup --find --show /{{ disk_unit }}.disk); mount -o nobarrier $$device {{ disk_path }}; \
+        losetup --detach $$device'
+      [Install]
+      RequiredBy={{ disk_unit }}.service
+
+- name: Make the disk
+  ansible.builtin.shell:
+    cmd: >-
+      mkdir --parents {{ disk_path }} &&
+      mkfs.ext4 -q -m 0 -b 4096 -I 512 -d {{ disk_path }} -E root_owner=$(id -u {{ disk_owner }}):$(id -g {{ disk_owner }})
+      /{{ disk_unit }}.disk {{ disk_size }} && systemctl enable --now {{ disk_unit }}-disk
+    creates: /{{ disk_unit }}.disk

@@ -1,0 +1,32 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Names, ports and paths of replicated storage."""
+
+from __future__ import annotations
+
+import uuid
+
+COPIES = 3
+MANAGEMENT_PORT = 24007
+# The first and the last. GlusterFS' own range is that of outgoing connections too, which no filter can tell apart.
+BRICK_PORTS = (24100, 24299)
+# By it the collection knows its volumes.
+PREFIX = "ha-web-"
+WORKING_DIRECTORY = "/var/lib/glusterd"
+# Debian's package deletes that one when it is purged, and bricks are of no use to GlusterFS without it.
+SAVED_DIRECTORY = "/var/lib/glusterd.uninstalled"
+# Where the watcher writes.
+RUN = "/run/ha-web-glusterfs"
+STATUS = f"{RUN}/status.json"
+
+_PEERS = uuid.UUID("0b7d3c0e-51f6-4c52-8a47-3a3f6de6f0b1")
+
+
+def volume_of(share: str) -> str:
+    """GlusterFS takes no dots."""
+    return PREFIX + share.replace(".", "_")
+
+
+def peer_id(address: str) -> str:
+    """A host that is installed anew is the same peer as before."""
+    return str(uuid.uuid5(_PEERS, address))

@@ -1,0 +1,94 @@
+#!/usr/bin/python
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Reads the state of a host of replicated storage."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: glusterfs_info
+short_description: Read the state of a host of replicated storage
+version_added: 0.5.0
+author:
+  - The lvs.ha_web authors (@lvs)
+description:
+  - Internal to the role P(lvs.ha_web.glusterfs#role). It also works on a host without GlusterFS.
+options:
+  root:
+    description: The folder that has the bricks.
+    type: path
+    default: /srv/ha-web/bricks
+  also:
+    description:
+      - V(health) asks GlusterFS whether all copies are equal.
+      - V(definitions) returns the volumes' files, which hold passwords, so the task needs C(no_log).
+    type: list
+    elements: str
+    choices: [health, definitions]
+    default: []
+  without:
+    description: Bricks that may be offline.
+    type: list
+    elements: str
+    default: []
+extends_documentation_fragment:
+  - lvs.ha_web.platform.linux
+  - lvs.ha_web.read_only
+"""
+
+EXAMPLES = r"""
+- name: Ask whether all files are healed
+  lvs.ha_web.glusterfs_info:
+    also: [health]
+"""
+
+RETURN = r"""
+volumes:
+  description: The volumes by their names, each with C(id), C(version), C(started), C(bricks) and C(options).
+  returned: success
+  type: dict
+problems:
+  description: With V(health), why no host may be stopped now.
+  returned: success
+  type: list
+  elements: str
+"""
+
+from pathlib import Path
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs import health, layout, membership, state
+
+
+def main() -> None:
+    """Run the module."""
+    module = AnsibleModule(
+        {
+            "root": {"type": "path", "default": "/srv/ha-web/bricks"},
+            "also": {"type": "list", "elements": "str", "choices": ["health", "definitions"], "default": []},
+            "without": {"type": "list", "elements": "str", "default": []},
+        },
+        supports_check_mode=True,
+    )
+    module.run_command_environ_update = {"LC_ALL": "C"}
+    folder, root, also = state.directory(), Path(module.params["root"]), module.params["also"]
+    pool, programs = state.pool(folder), dict(state.brick_programs())
+    asked = [name for name, one in pool["volumes"].items() if one["started"] and "health" in also]
+    module.exit_json(
+        changed=False,
+        **pool,
+        root=str(root),
+        uninstalled=str(folder) == layout.SAVED_DIRECTORY,
+        bricks=state.bricks(root),
+        synchronous=state.is_synchronous(root),
+        running=list(programs),
+        outdated=any(program.endswith(" (deleted)") for program in programs.values()),
+        watched=state.watched(),
+        problems=[one for name in asked for one in health.problems(module.run_command, name, module.params["without"])],
+        definitions=membership.definitions(folder) if "definitions" in also else {},
+    )
+
+
+if __name__ == "__main__":
+    main()

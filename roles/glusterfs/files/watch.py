@@ -1,0 +1,161 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Watches this host's bricks: watch.py ADDRESS VOLUMES, where that is a pattern for glusterd's folders.
+
+It starts bricks that have ended, which glusterd does not. For monitor and audit it writes which bricks run, which files
+do not heal, and how much room is left.
+"""
+
+from __future__ import annotations
+
+import glob
+import json
+import os
+import re
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import suppress
+from itertools import islice
+from pathlib import Path
+from typing import Any
+
+_PAUSE_S = 2
+_DOWN_S = 10
+_STANDSTILL_S = 45
+_COUNTED = 10000
+_NAMED = 5
+# Of the disk, besides the reserve.
+_FILLING = 0.05
+_TOP = "00000000-0000-0000-0000-000000000001"
+
+
+def pairs(file: Path) -> dict[str, str]:
+    return dict(re.findall(r"(?m)^([^=\n]+)=(.*)", file.read_text(encoding="utf-8")))
+
+
+def path_of(brick: Path, gfid: str) -> str:
+    """Return a file's path in the share. Folders have a link by their ID, and files name their folder's ID."""
+    handle = brick / ".glusterfs" / gfid[:2] / gfid[2:4] / gfid
+    with suppress(OSError, StopIteration, ValueError):
+        if gfid == _TOP:
+            return "/"
+        if handle.is_symlink() and handle.is_dir():
+            return f"/{handle.resolve().relative_to(brick.resolve())}"
+        keys = os.listxattr(handle, follow_symlinks=False)
+        key = next(one for one in keys if one.startswith("trusted.gfid2path."))
+        folder, name = os.getxattr(handle, key, follow_symlinks=False).decode(errors="replace").split("/", 1)
+        return f"{path_of(brick, folder).rstrip('/')}/{name}"
+    return f"<gfid:{gfid}>"
+
+
+def pending(brick: Path) -> set[str]:
+    """Return the IDs of files that another brick lacks."""
+    with suppress(OSError), os.scandir(brick / ".glusterfs/indices/xattrop") as entries:
+        return {one.name for one in islice(entries, _COUNTED) if not one.name.startswith("xattrop")}
+    return set()
+
+
+def runs(volume: str) -> bool:
+    for file in Path("/run/gluster/vols", volume).glob("*.pid"):
+        with suppress(OSError, ValueError):
+            if b"--brick-name" in Path(f"/proc/{int(file.read_bytes())}/cmdline").read_bytes():
+                return True
+    return False
+
+
+class Volume:
+    def __init__(self, folder: Path) -> None:
+        self._folder, self._name = folder, folder.name
+        self._ran_at = self._healed_at = time.monotonic()
+        self._pending: set[str] = set()
+        self._standstills = 0
+        self._asking: subprocess.Popen[str] | None = None
+        self._starting: subprocess.Popen[str] | None = None
+
+    def look(self, address: str) -> dict[str, Any]:
+        info = pairs(self._folder / "info")
+        brick = Path(pairs(next(self._folder.glob(f"bricks/{address}:*")))["path"])
+        up = runs(self._name)
+        self._keep_running(up or info["status"] != "1" or not (brick / ".glusterfs").is_dir())
+        self._follow_healing(pending(brick))
+        disk = os.statvfs(brick if brick.exists() else brick.parent)
+        size = disk.f_blocks * disk.f_frsize
+        room = disk.f_bavail * disk.f_frsize - size * float(info.get("storage.reserve", 1)) / 100
+        unhealed = islice(sorted(self._pending), _NAMED) if self._standstills > 1 else ()
+        return {
+            "brick_up": up,
+            "pending_files": len(self._pending),
+            "room_bytes": max(0, int(room)),
+            "filling": room < size * _FILLING or disk.f_favail < disk.f_files * _FILLING,
+            "unhealed": sorted(printable(path_of(brick, gfid)) for gfid in unhealed),
+        }
+
+    def _keep_running(self, as_it_should: bool) -> None:
+        if as_it_should or (self._starting and self._starting.poll() is None):
+            self._ran_at = time.monotonic()
+        elif time.monotonic() - self._ran_at > _DOWN_S:
+            self._ran_at = time.monotonic()
+            # Not if somebody has stopped them.
+            units = ["glusterd", "ha-web-glusterfs-bricks"]
+            if not any(subprocess.call(["systemctl", "is-active", "--quiet", unit]) for unit in units):
+                print(f"<4>The brick of {self._name} does not run. Starting it.", flush=True)
+                self._starting = self._gluster("start", self._name, "force")
+
+    def _follow_healing(self, files: set[str]) -> None:
+        """Count how often in a row no file has healed for a while, although all bricks were there."""
+        if not files or self._pending - files:
+            self._healed_at, self._standstills = time.monotonic(), 0
+        self._pending = files
+        if self._asking and self._asking.poll() is not None:
+            connected = self._asking.communicate()[0].count("Status: Connected") == 3
+            self._asking, self._healed_at = None, time.monotonic()
+            self._standstills = self._standstills + 1 if connected else 0
+        elif not self._asking and time.monotonic() - self._healed_at > _STANDSTILL_S:
+            self._asking = self._gluster("heal", self._name, "info", "summary")
+
+    @staticmethod
+    def _gluster(*words: str) -> subprocess.Popen[str]:
+        """It can hang for minutes, so nobody waits for it."""
+        command = ["timeout", "600", "gluster", "--mode=script", "volume", *words]
+        return subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
+
+
+def printable(path: str) -> str:
+    """Visitors choose the names of uploads."""
+    return "".join(one if one.isprintable() else "?" for one in path)[:200]
+
+
+def figures(status: dict[str, dict[str, Any]]) -> Iterator[str]:
+    yield f"ha_web_glusterfs_timestamp_seconds {int(time.time())}\n"
+    for name in ("brick_up", "pending_files", "room_bytes", "filling"):
+        yield from (f'ha_web_glusterfs_{name}{{volume="{key}"}} {int(one[name])}\n' for key, one in status.items())
+    for key, one in status.items():
+        for path in dict.fromkeys(one["unhealed"]):
+            yield f'ha_web_glusterfs_unhealed{{volume="{key}",path={json.dumps(path, ensure_ascii=False)}}} 1\n'
+
+
+def replace(name: str, text: str) -> None:
+    file = Path(os.environ["RUNTIME_DIRECTORY"], name)
+    file.with_suffix(".new").write_text(text, encoding="utf-8")
+    file.with_suffix(".new").replace(file)
+
+
+def main() -> None:
+    address, pattern = sys.argv[1:]
+    volumes: dict[str, Volume] = {}
+    while True:
+        volumes = {folder: volumes.get(folder) or Volume(Path(folder)) for folder in sorted(glob.glob(pattern))}
+        status = {}
+        for folder, volume in volumes.items():
+            # A volume that is being made, or has no brick here yet.
+            with suppress(OSError, KeyError, StopIteration):
+                status[Path(folder).name] = volume.look(address)
+        replace("status.json", json.dumps(status))
+        replace("glusterfs.prom", "".join(figures(status)))
+        time.sleep(_PAUSE_S)
+
+
+if __name__ == "__main__":
+    main()

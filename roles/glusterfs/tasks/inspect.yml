@@ -1,0 +1,19 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+- name: Read the host's volumes and bricks
+  lvs.ha_web.glusterfs_info:
+    root: "{{ glusterfs_root }}"
+  register: __glusterfs_state
+
+- name: Plan the work on replicated storage
+  ansible.builtin.set_fact:
+    __glusterfs_plan: "{{ lookup('lvs.ha_web.role', 'glusterfs', present=ansible_play_batch) }}"
+
+- name: Check that no file is at risk
+  ansible.builtin.assert:
+    that: not __glusterfs_plan.errors
+    fail_msg: "{{ __glusterfs_plan.errors }}"
+    quiet: true
+  when: inventory_hostname == ansible_play_batch | select('in', ha_web_topology.replicated_storage.hosts) | first
+  any_errors_fatal: true
