@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# Breaks the director that holds the VIP, for real, measures from outside what clients see of it, puts it right, and
-# writes a report. docs/rehearsal.md has the variables.
+# Breaks a host for real, by default the one that holds the VIP, measures from outside what clients see of it, puts it
+# right, and writes a report. docs/rehearsal.md has the variables.
 
 - name: Validate the topology
   ansible.builtin.import_playbook: plays/topology.yml
@@ -11,11 +11,15 @@
     works_on: "{{ groups['directors'] }}"
 
 - name: Plan the rehearsal
-  hosts: directors
+  hosts: "{{ groups | lvs.ha_web.cluster_groups }}"
   gather_facts: false
   vars_files: [vars/rehearse.yml]
   tasks:
-    - name: Read the director's state
+    - name: Leave out the hosts that take no part
+      ansible.builtin.meta: end_host
+      when: inventory_hostname not in __rehearse_hosts
+
+    - name: Read the host's state
       ansible.builtin.command:
         argv: [sh, -c, "{{ __rehearse_read }}"]
       register: __rehearse_state
@@ -24,7 +28,7 @@
       failed_when: false
       ignore_unreachable: true
 
-    - name: Record the director's state and settings
+    - name: Record the host's state and settings
       ansible.builtin.set_fact:
         __rehearse_director:
           name: "{{ inventory_hostname }}"
@@ -38,7 +42,8 @@
         ha_web_rehearsal: "{{ ha_web_topology | lvs.ha_web.rehearsal_plan(own, directors, __rehearse_options) }}"
       vars:
         own: "{{ groups | combine({'outside': ha_web_topology.groups.outside}) }}"
-        directors: "{{ ha_web_topology.groups.directors | map('extract', hostvars, '__rehearse_director') }}"
+        directors: "{{ __rehearse_hosts | map('extract', hostvars) | selectattr('__rehearse_director', 'defined')
+          | map(attribute='__rehearse_director') }}"
       run_once: true
 
     - name: Check that the rehearsal is possible and safe
@@ -48,14 +53,9 @@
         quiet: true
       run_once: true
 
-    - name: Check that the database can do without the director
-      ansible.builtin.include_role:
-        name: lvs.ha_web.mariadb
-        tasks_from: check_quorum
-      vars:
-        packages_installed: {}
-      when: ha_web_rehearsal.kill != 'keepalived' and inventory_hostname == ha_web_rehearsal.director
-        and inventory_hostname in ha_web_topology.groups.database
+    - name: Check that the cluster's data can do without the host
+      ansible.builtin.include_tasks: tasks/check_redundancy.yml
+      when: ha_web_rehearsal.kill != 'keepalived' and inventory_hostname == ha_web_rehearsal.node
 
     - name: Check that the report can be written
       run_once: true
@@ -161,7 +161,7 @@
         - name: Check the takeover
           ansible.builtin.include_tasks: tasks/rehearse/check_takeover.yml
           # A keepalived that was only killed is back at once.
-          when: __rehearse_plan.kill != 'keepalived'
+          when: __rehearse_plan.kill != 'keepalived' and __rehearse_plan.heir | length > 0
       rescue:
         - name: Record the error
           ansible.builtin.set_fact:
@@ -207,9 +207,17 @@
           a tolerance of {{ __rehearse_plan.tolerance }} s. All is restored. {{ __rehearse_file }}.html shows it.
         quiet: true
 
-- name: Release the claim
-  hosts: directors
+- name: Finish the rehearsal
+  hosts: "{{ groups | lvs.ha_web.cluster_groups }}"
   gather_facts: false
   tasks:
+    - name: Leave out the hosts that took no part
+      ansible.builtin.meta: end_host
+      when: __rehearse_director is not defined
+
     - name: Release the claim
       ansible.builtin.import_tasks: tasks/release_claim.yml
+
+    - name: Wait until the host's data has caught up
+      ansible.builtin.include_tasks: tasks/wait_for_redundancy.yml
+      when: inventory_hostname == ha_web_rehearsal.node and ha_web_rehearsal.kill != 'keepalived'

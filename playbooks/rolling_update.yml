@@ -31,6 +31,8 @@
       when: error | length > 0
       vars:
         smallest: "{{ ha_web_topology.virtual_services | map(attribute='real_servers') | map('length') | min }}"
+        holders: "{{ ha_web_topology.groups.web | select('in', ha_web_topology.groups.database
+          + ha_web_topology.groups.arbitrator + ha_web_topology.groups.replicated_storage) }}"
         size: "{{ batch | default(1) | int }}"
         error: "{{ 'tier ' ~ wanted ~ ' is unknown. Known are: ' ~ tiers | join(', ') ~ '.' if wanted not in tiers
           else 'tier ' ~ wanted ~ ' has no host in this inventory.'
@@ -38,6 +40,8 @@
           else 'batch ' ~ batch ~ ' is not a number of servers.' if size < 1
           else 'batch ' ~ size ~ ' would take all ' ~ smallest ~ ' servers of a service out at once. Make it smaller.'
           if wanted == 'web' and size >= smallest
+          else 'batch ' ~ size ~ ' could take ' ~ holders | join(' and ') ~ ' out at once, which hold data. Leave it out.'
+          if wanted == 'web' and size > 1 and holders | length > 1
           else update_tasks ~ ' does not exist. Give the path of a file of tasks.'
           if update_tasks is defined and update_tasks | lvs.ha_web.controller_path is not exists else '' }}"
 
@@ -77,11 +81,8 @@
     - name: Claim the cluster
       ansible.builtin.import_tasks: tasks/claim.yml
 
-    - name: Check that the database can do without the member
-      ansible.builtin.include_role:
-        name: lvs.ha_web.mariadb
-        tasks_from: check_quorum
-      when: "'ha_web_update_database' in group_names"
+    - name: Check that the cluster's data can do without the host
+      ansible.builtin.include_tasks: tasks/check_redundancy.yml
 
     - name: Drain the server
       ansible.builtin.include_tasks: tasks/drain.yml
@@ -123,6 +124,9 @@
   tasks:
     - name: Claim the cluster
       ansible.builtin.import_tasks: tasks/claim.yml
+
+    - name: Check that the cluster's data can do without the host
+      ansible.builtin.include_tasks: tasks/check_redundancy.yml
 
     - name: Put the director on standby
       ansible.builtin.include_role:

@@ -25,13 +25,8 @@
       ansible.builtin.import_tasks: ../shared/tasks/disk.yml
       vars: {disk_path: /srv/ha-web/bricks, disk_owner: root, disk_size: 1G, disk_unit: glusterd}
 
-- name: Prepare the client
-  hosts: outside
-  gather_facts: false
-  tasks:
-    - name: Give the site a name
-      ansible.builtin.lineinfile:
-        path: /etc/hosts
-        line: "{{ ha_web_vip }} blog.example.test"
-        # Docker mounts the file.
-        unsafe_writes: true
+    # glusterd calls it some dozen times at each start: 8 s of the processor that all nodes share.
+    - name: Remove GlusterFS' geo-replication
+      ansible.builtin.shell:
+        cmd: rm --force /usr/lib*/glusterfs/gsyncd /usr/lib/*/glusterfs/gsyncd
+      changed_when: true

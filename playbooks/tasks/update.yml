@@ -26,3 +26,6 @@
 
 - name: Flush handlers
   ansible.builtin.meta: flush_handlers
+
+- name: Wait until the host's data has caught up
+  ansible.builtin.include_tasks: wait_for_redundancy.yml

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# Of a director, in four parts; the filter lvs.ha_web.rehearsal_plan reads it.
+# Of a host, in four parts; the filter lvs.ha_web.rehearsal_plan reads it.
 __rehearse_read: |
   systemctl is-active keepalived || true
   echo =
@@ -11,12 +11,16 @@ __rehearse_read: |
   echo =
   ipvsadm --save --numeric | sort
 
-# On directors; gone with the next boot.
+# On directors and the host that is broken; gone with the next boot.
 __rehearse_folder: /run/ha-web-rehearsal
 __rehearse_watch: ha-web-rehearsal-watch
 
+__rehearse_node: "{{ rehearse_node | default('', true) | trim }}"
+__rehearse_hosts: "{{ (ha_web_topology.groups.directors + [__rehearse_node] | select('in', ha_web_topology.groups.all))
+  | unique }}"
 __rehearse_options:
-  kill: "{{ rehearse_kill | default('keepalived') }}"
+  kill: "{{ rehearse_kill | default('interface' if __rehearse_node else 'keepalived') }}"
+  node: "{{ __rehearse_node }}"
   director: "{{ rehearse_director | default('') }}"
   service: "{{ rehearse_service | default('') }}"
   probe: "{{ rehearse_probe | default('') }}"

@@ -28,7 +28,7 @@ options:
     choices: [health, definitions]
     default: []
   without:
-    description: Bricks that may be offline.
+    description: Bricks, or their addresses, that may be offline.
     type: list
     elements: str
     default: []

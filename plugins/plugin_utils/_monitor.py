@@ -12,6 +12,7 @@ from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
+from ..module_utils._glusterfs.layout import volume_of
 from ..module_utils._problems import Problem, report
 from ..module_utils._track_paths import keepalived_weighs
 from . import _certificates
@@ -250,6 +251,8 @@ def configuration(
         "standby_file": topology["standby_file"],
         "shares": [{"path": one["mount"], "server": one["server"]} for one in topology["shares"]],
         **({"database_vip": database["vip"]} if database["members"] else {}),
+        "volumes": [volume_of(one["share"]) for one in topology["replicated_storage"]["volumes"]],
+        "single_points": dict(topology["single_points"]),
         # Of all exporters. During an upgrade the previous release's service reads this key too.
         "web_ports": NODE_EXPORTER | {name: port for one in tiers.values() for name, port in one["exporters"].items()},
         "events_file": "/var/lib/ha-web-exporter/events.jsonl",

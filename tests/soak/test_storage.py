@@ -8,14 +8,14 @@ The tests build on each other.
 from __future__ import annotations
 
 import json
+import re
 import shutil
-from contextlib import contextmanager
 
 import pytest
 from lab import playbook
 from lab.measure import locks
 from lab.measure.monitor import OPERATOR
-from lab.node_program import NodeProgram
+from lab.measure.visitors import counters, visitors
 from lab.on_call import Desk
 from lab.report import wait_for
 from lab.settings import BUILD, REPO
@@ -36,7 +36,6 @@ MOUNTS = "grep -E ' /srv/|ha-web-share' /proc/self/mountinfo; cat /etc/systemd/s
 WWW = {"name": "www", **FILER, "path": "/www", "mount": "/srv/www"}
 NFS = "--tags=nfs"
 MOVE = ("--tags=nfs,firewall", "--limit=web:storage")
-KINDS = ("upload", "download", "session")
 
 
 def declare(shared, uploads, *more, **variables):
@@ -81,43 +80,11 @@ def wait_until_healed(desk):
     wait_for("three copies", lambda: desk.cluster.run("brick-b", info).count("entries: 0\n") == 3, 300, every=3)
 
 
-@contextmanager
-def visitors(desk):
-    """Yield their requests. No upload that was confirmed is lost, and the session never goes back."""
-    cluster, seen = desk.cluster, []
-    on_web(desk, f"cat >/var/www/html/file.php <<'END'\n{(HERE / 'file.php').read_text()}END")
-    program = NodeProgram(
-        cluster, "client", HERE / "visitors.py", (cluster.vip,), lambda it: seen.append(json.loads(it))
-    )
-
-    def results(kind, since=0):
-        program.check()
-        return [one["result"] for one in list(seen) if one["what"] == kind and one["result"] and one["at"] > since]
-
-    def wait_until_served():
-        now = cluster.command_at("client", "true")
-        wait_for("five answers to each", lambda: all(len(results(kind, now)) >= 5 for kind in KINDS), 90)
-
-    try:
-        wait_until_served()
-        yield seen
-        wait_until_served()
-    finally:
-        program.end(70)
-    for kind in KINDS:
-        own = [one for one in seen if one["what"] == kind]
-        failed, longest = len(own) - len(results(kind)), max(one["took"] for one in own)
-        print(f"{kind}: {len(own)} requests, {failed} failed, the longest took {longest:.1f} s")
-    for stored in on_web(desk, f"runuser -u www-data -- sh -c 'cat {SHARE}/upload-*'"):
-        assert set(results("upload")) <= set(map(int, stored.split()))
-    assert results("session") == sorted(set(results("session")))
-
-
 def move(desk, shared, uploads, kinds):
     """One change and one run. WordPress serves from all web servers what it was given before, and afterwards."""
     files = [desk.cluster.python("client", *EDITOR, "upload", "before.pdf", 2)]
     declare(shared, uploads)
-    with visitors(desk) as seen:
+    with visitors(desk.cluster) as seen:
         desk.run("site", *MOVE)
     # But for the newest upload, while one web server has switched and the other has not.
     assert len([one for one in seen if one["what"] == "download" and not one["result"]]) <= 5
@@ -172,7 +139,7 @@ def test_no_move_in_check_mode_or_without_a_web_server(desk):
 def test_move_is_given_up_for_a_program_that_keeps_writing(desk):
     declare(*ON_FILER, nfs_move_timeout=2)
     desk.cluster.run("web2", f"systemd-run --unit=writer --uid=www-data sh -c 'exec sleep 600 >{SHARE}/open'")
-    with visitors(desk):
+    with visitors(desk.cluster):
         said = desk.refused("site", NFS)
     desk.cluster.run("web2", "systemctl stop writer")
     assert f"has {SHARE}/open open" in said
@@ -201,12 +168,20 @@ def test_move_to_glusterfs(desk):
     nothing_is_left_to_do(desk)
 
 
+def test_site_says_what_to_set_so_that_no_update_under_a_lock_is_lost(desk):
+    remedies = re.findall(r"gluster volume set web \S+ off", " ".join(desk.run("site", NFS).split()))
+    assert len(set(remedies)) == 3
+    desk.cluster.run("brick-a", " && ".join(set(remedies)))
+    assert "gluster volume set" not in desk.run("site", NFS)
+    assert counters(desk.cluster, 100) == {"session": 100, "flock": 100, "fcntl": 200}
+
+
 def test_hosts_of_glusterfs_lose_power_in_turn(desk):
     """Visitors only wait. Locks hold through the loss of one host; what becomes of them later is printed."""
     cluster = desk.cluster
     with locks.held(cluster, f"{SHARE}/locks") as holders:
         for brick in BRICKS:
-            with visitors(desk) as seen:
+            with visitors(desk.cluster) as seen:
                 power_loss(desk, brick)
             assert [one for one in seen if not one["result"] or one["took"] > 20] == []
             for holder in holders:

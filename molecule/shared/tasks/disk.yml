@@ -19,10 +19,11 @@
       [Service]
       Type=oneshot
       RemainAfterExit=yes
-      ExecStart=sh -ec 'modprobe loop; test -e /dev/loop-control || mknod /dev/loop-control c 10 237; \
-        for n in $$(seq 0 31); do test -e /dev/loop$$n || mknod /dev/loop$$n b 7 $$n; done; \
-        device=$$(losetup --find --show /{{ disk_unit }}.disk); mount -o nobarrier $$device {{ disk_path }}; \
-        losetup --detach $$device'
+      TimeoutStartSec=60
+      ExecStart=sh -ec 'modprobe loop; mknod /dev/loop-control c 10 237 || true; \
+        until device=$$(losetup --find | cut --delimiter=" " --fields=1); mknod $$device b 7 $${device#/dev/loop}; \
+        losetup $$device /{{ disk_unit }}.disk; do :; done; \
+        mount -o nobarrier $$device {{ disk_path }}; losetup --detach $$device'
       [Install]
       RequiredBy={{ disk_unit }}.service
 

@@ -20,6 +20,8 @@
       ansible.builtin.import_role:
         name: lvs.ha_web.glusterfs
         tasks_from: close
+      vars:
+        __glusterfs_in_site: true
       tags: [glusterfs, nfs]
 
 # Only when all web servers have changed their mounts, and another host has taken the bricks' place.

@@ -11,11 +11,11 @@
 - name: Compare the clocks
   lvs.ha_web.clock_offset:
   delegate_to: "{{ item }}"
-  loop: "{{ __rehearse_plan.directors + [__rehearse_plan.probe] }}"
+  loop: "{{ __rehearse_plan.hosts + [__rehearse_plan.probe] }}"
   register: __rehearse_clocks
 
 # It tells to the microsecond when the VIP came and went, and ends by itself.
-- name: Watch the addresses of the directors
+- name: Watch the addresses of the hosts
   ansible.builtin.shell:
     cmd: |
       set -e
@@ -30,7 +30,7 @@
         --property=RuntimeMaxSec={{ __rehearse_plan.life_s }} \
         sh -c 'exec ip -ts -o monitor address >{{ __rehearse_folder }}/watch'
   delegate_to: "{{ item }}"
-  loop: "{{ __rehearse_plan.directors }}"
+  loop: "{{ __rehearse_plan.hosts }}"
   changed_when: true
 
 - name: Start the probe

@@ -22,7 +22,7 @@
       systemd-run --quiet --collect --unit=ha-web-rehearsal-crash --on-active=1 --timer-property=AccuracySec=10ms \
         sh -c 'echo 1 >/proc/sys/kernel/sysrq; echo b >/proc/sysrq-trigger'
       date +%s.%N
-  delegate_to: "{{ __rehearse_plan.director }}"
+  delegate_to: "{{ __rehearse_plan.node }}"
   register: __rehearse_crash
   changed_when: true
   when: __rehearse_plan.power_off | length == 0
@@ -33,5 +33,5 @@
   vars:
     times: "{{ __rehearse_cut.stdout_lines | default([0, 0]) | map('float') }}"
     cut: "{{ {'at': times | sum / 2, 'host': '', 'uncertainty_s': (times | max - times | min) / 2} }}"
-    crashed: "{{ {'at': __rehearse_crash.stdout | default(0) | float + 1, 'host': __rehearse_plan.director,
+    crashed: "{{ {'at': __rehearse_crash.stdout | default(0) | float + 1, 'host': __rehearse_plan.node,
       'uncertainty_s': 0.05} }}"

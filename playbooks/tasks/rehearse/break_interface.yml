@@ -34,5 +34,5 @@
           sleep {{ __rehearse_plan.down_s }}'
   vars:
     device: "{{ __rehearse_plan.device | quote }}"
-  delegate_to: "{{ __rehearse_plan.director }}"
+  delegate_to: "{{ __rehearse_plan.node }}"
   changed_when: true

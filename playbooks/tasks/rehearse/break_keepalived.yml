@@ -4,7 +4,7 @@
 - name: Kill keepalived
   ansible.builtin.shell:
     cmd: date +%s.%N && systemctl kill --signal=KILL keepalived
-  delegate_to: "{{ __rehearse_plan.director }}"
+  delegate_to: "{{ __rehearse_plan.node }}"
   register: __rehearse_kill
   changed_when: true
 
@@ -12,5 +12,5 @@
   ansible.builtin.set_fact:
     __rehearse_killed:
       at: "{{ __rehearse_kill.stdout_lines | first }}"
-      host: "{{ __rehearse_plan.director }}"
+      host: "{{ __rehearse_plan.node }}"
       uncertainty_s: 0.01

@@ -16,7 +16,7 @@
 
 - name: Name the report files
   ansible.builtin.set_fact:
-    __rehearse_file: "{{ __rehearse_out }}/{{ begun }}-{{ __rehearse_plan.director }}-{{ __rehearse_plan.kill }}"
+    __rehearse_file: "{{ __rehearse_out }}/{{ begun }}-{{ __rehearse_plan.node }}-{{ __rehearse_plan.kill }}"
   vars:
     begun: "{{ __rehearse_seen.report.begun_at | regex_replace('[.][0-9]+|[:-]', '') }}"
 

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Wait until the director can be reached
+- name: Wait until the host can be reached
   ansible.builtin.wait_for_connection:
     timeout: "{{ (__rehearse_plan.down_s + 120) | int }}"
-  delegate_to: "{{ __rehearse_plan.director }}"
+  delegate_to: "{{ __rehearse_plan.node }}"
 
 - name: Bring the interface up
   ansible.builtin.shell:
@@ -13,7 +13,7 @@
       systemctl stop ha-web-rehearsal-down 2>/dev/null || true
       sh {{ __rehearse_folder }}/restore
       cat {{ __rehearse_folder }}/down {{ __rehearse_folder }}/up
-  delegate_to: "{{ __rehearse_plan.director }}"
+  delegate_to: "{{ __rehearse_plan.node }}"
   register: __rehearse_up
   changed_when: true
 
@@ -22,4 +22,4 @@
     __rehearse_killed: "{{ {'at': __rehearse_up.stdout_lines | first} | combine(where) }}"
     __rehearse_restored: "{{ {'at': __rehearse_up.stdout_lines | last} | combine(where) }}"
   vars:
-    where: {host: "{{ __rehearse_plan.director }}", uncertainty_s: 0.01}
+    where: {host: "{{ __rehearse_plan.node }}", uncertainty_s: 0.01}

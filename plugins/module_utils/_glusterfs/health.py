@@ -14,7 +14,7 @@ _NAMED = 5
 
 
 def problems(run: Run, volume: str, without: Collection[str] = ()) -> list[str]:
-    """Return why no host may be stopped now; the bricks of ``without`` may be offline."""
+    """Return why no host may be stopped now; ``without`` has bricks, or their addresses, that may be offline."""
 
     def ask(*words: str) -> str:
         code, output, errors = run(["timeout", str(_TIMEOUT_S), "gluster", "--mode=script", "volume", *words])
@@ -39,7 +39,9 @@ def of_heal_info(text: str, without: Collection[str]) -> Iterator[str]:
     if not bricks:
         raise OSError(" ".join(text.split()))
     offline = [brick for brick, said in bricks.items() if not re.search(r"(?m)^Status: Connected", said)]
-    yield from (f"the brick {brick} is offline" for brick in offline if brick not in without)
+    yield from (
+        f"the brick {brick} is offline" for brick in offline if not {brick, brick.partition(":")[0]} & set(without)
+    )
     # What is written while a brick is away waits for it.
     for brick, said in () if offline else bricks.items():
         if entries := [line.strip() for line in said.splitlines() if line.startswith(("/", "<gfid:"))]:

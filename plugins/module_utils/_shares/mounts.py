@@ -189,6 +189,8 @@ def switch(run: Run, mount: Mount) -> None:
     libc, path = ctypes.CDLL(None, use_errno=True), mount["path"].encode()
     # GlusterFS' client is a process, which must live as long as the mount.
     scope = ["systemd-run", "--quiet", "--scope", "--property=DefaultDependencies=no"]
+    # As in its unit.
+    scope += ["nice", "--adjustment=-5", "choom", "--adjust=-500", "--"] if mount.get("replicated") else []
     with _mount_point(run) as folder:
         _mount(lambda command: run(scope + command), deployed(mount), folder)
         # Else the unmount would wait while the kernel takes leave of the old server.

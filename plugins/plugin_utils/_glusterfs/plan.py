@@ -73,7 +73,7 @@ class Plan:
             "restart": not self._absent and self._needs_restart(),
             "permissions": list(self._permissions()),
             "closing": [] if self._absent else self._closing(),
-            "outdated": [host for host, state in self._states.items() if state["outdated"] and not self._absent],
+            "outdated": [host for host, state in self._states.items() if state["outdated"]],
         }
 
     def _best_informed(self) -> str:

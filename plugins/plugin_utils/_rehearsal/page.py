@@ -97,7 +97,7 @@ footer { padding-bottom: 2rem; font-size: .86rem; }
 
 def page(report: Mapping[str, Any], samples: Sequence[Sample]) -> str:
     """Return the page; no text of it is taken for markup, and it asks nobody for anything."""
-    title = f"Failover rehearsal of {report['director']}, {report['begun_at'][:10]}"
+    title = f"Failover rehearsal of {report['node']}, {report['begun_at'][:10]}"
     return "".join(
         [
             '<!DOCTYPE html>\n<html lang="en"><head><meta charset="utf-8">',
@@ -124,12 +124,13 @@ def _safe(text: object) -> str:
 
 def headline(report: Mapping[str, Any]) -> str:
     """What one remembers of it."""
-    director, address = report["director"], report["address"]
+    node, address = report["node"], report["address"]
     if report["verdict"] == "broken off":
-        return f"The rehearsal with {director} was broken off"
+        return f"The rehearsal with {node} was broken off"
     if not report["phases"]["takeover"]["failed"]:
-        return f"{director} failed, and no request was lost"
-    return f"{director} failed, and {address} was away for {report['outage_s']:.2f} s"
+        return f"{node} failed, and no request was lost"
+    what = f"{address} was away" if report["heir"] else "requests failed or were late"
+    return f"{node} failed, and {what} for {report['outage_s']:.2f} s"
 
 
 def _header(report: Mapping[str, Any]) -> Iterator[str]:
@@ -234,8 +235,8 @@ def _method(report: Mapping[str, Any]) -> Iterator[str]:
 <p>{probe}, which is outside the cluster, requested {_safe(report["url"])} {report["rate"]:g} times a second, each
 time over a new connection and never twice, whatever became of earlier requests. A request has failed when its answer is
 missing, cut short, an HTTP error, or later than {report["timeout_s"]:g} s. {outage}, by the clock of {probe} alone.</p>
-<p>The bound is what VRRP promises by the cluster's configuration: the adverts that must be missed, and the next
-director's skew. Another {report["tolerance_s"]:g} s are granted to the machines' own scheduling.</p>
+<p>The bound is {_safe(report["bound_by"])}.
+Another {report["tolerance_s"]:g} s are granted to the machines' own scheduling.</p>
 <p>Other events were timed by the clocks of other hosts, which were compared with that of {probe} before. They are right
 to \u00b1 {report["clock_uncertainty_s"]:.2f} s at worst. The outage does not depend on them.</p></section>
 """

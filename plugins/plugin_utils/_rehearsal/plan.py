@@ -7,7 +7,7 @@ from __future__ import annotations
 import ipaddress
 import json
 import math
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ...module_utils._ipvs.model import endpoint
@@ -25,6 +25,18 @@ _BETWEEN = {
     "return_s": (10, 3600),
 }
 NUMBERS = tuple(_BETWEEN)
+# What a bound is.
+_VRRP = (
+    "what VRRP promises by the cluster's configuration: the adverts that must be missed, and the next director's skew"
+)
+_CHECKS = "the time in which the health checks find a silent server"
+_UNNOTICED = "nothing, since no request needs this host"
+_DATABASE = (5.0, "the time in which the database goes on without a silent member")
+_OF_DATA = {
+    "database": _DATABASE,
+    "arbitrator": _DATABASE,
+    "replicated_storage": (10.0, "the time in which replicated storage goes on without a silent host"),
+}
 
 
 class State(NamedTuple):
@@ -85,10 +97,11 @@ class Options(NamedTuple):
     down_s: float
     return_s: float
     limit: str
+    node: str = ""
 
 
 class Director(NamedTuple):
-    """What is known of a director: its own words, none where it is out of reach, and variables of the inventory."""
+    """What is known of a director, or of the host to break: its own words, none where it is out of reach, and variables of the inventory."""
 
     name: str
     words: str | None
@@ -126,20 +139,28 @@ class _Planner:
             return {"errors": self.errors}
         router = next(one for one in self.routers if one["name"] == service["router"])
         director = self._director(_canonical(service["address"]))
+        node = self.options.node or director
         if director:
             self._check_peers(director)
-            self._check_power(director)
-        device = self._device(router, director)
+            self._check_power(node)
+            self._check_kill(node, director)
+        device = self._device(router, node) if director else ""
         if self.errors:
             return {"errors": self.errors}
         priorities: Mapping[str, int] = router["priorities"]
         peers = sorted((name for name in self.names if name != director), key=lambda name: -priorities[name])
-        own = self.directors[director]
+        own = self.directors[node]
+        bound_s, reason = max(self._bounds(node, director, router, service), default=(0.0, _UNNOTICED))
+        # The others must go on without it, and not because it is back.
+        down_s = self.options.down_s if reason == _VRRP else max(self.options.down_s, math.ceil(bound_s + 5))
         plan = {
             "errors": [],
             **{name: getattr(self.options, name) for name in ("kill", *_BETWEEN)},
             "director": director,
-            "heir": peers[0],
+            "down_s": down_s,
+            "node": node,
+            "heir": peers[0] if node == director else "",
+            "hosts": list(dict.fromkeys([*self.names, node])),
             "directors": self.names,
             "service": service["name"],
             "router": router["name"],
@@ -150,18 +171,49 @@ class _Planner:
             "url": _url(service["address"], service["port"], self.options.path),
             "probe": probe,
             "device": device,
-            "bound_s": router["failover_s"],
+            "bound_s": bound_s,
+            "bound_by": reason,
             "preempt": self._preempts(router, director),
             "power_off": own.power_off,
             "power_on": own.power_on,
-            "states": {name: reading.state._asdict() for name, reading in self.readings.items()},
+            "states": {name: reading.state._asdict() for name, reading in self._of_directors().items()},
             # Those that must be where they were.
             "fixed_vips": vips([one for one in self.routers if self._preempts(one, director)]),
             "vips": vips(self.routers),
             # Whatever happens, the load ends after so long.
-            "life_s": math.ceil(self.options.baseline_s + 2 * self.options.return_s + self.options.down_s + 120),
+            "life_s": math.ceil(self.options.baseline_s + 2 * self.options.return_s + down_s + 120),
         }
         return {**plan, "warning": warning(plan)}
+
+    def _of_directors(self) -> dict[str, Reading]:
+        return {name: reading for name, reading in self.readings.items() if name in self.names}
+
+    def _bounds(
+        self, node: str, director: str, router: Mapping[str, Any], service: Mapping[str, Any]
+    ) -> Iterator[tuple[float, str]]:
+        """Yield for each part of the host how long clients may notice its loss, and why."""
+        if node == director:
+            yield router["failover_s"], _VRRP
+        if self.options.kill == "keepalived":
+            return
+        # A director that serves has a heartbeat, which is as fast as VRRP.
+        if node != director and node in (server["name"] for server in service["real_servers"]):
+            yield service["ejection_s"], _CHECKS
+        tiers = self.topology["nodes"][node]["tiers"]
+        yield from (bound for tier, bound in _OF_DATA.items() if tier in tiers)
+
+    def _check_node(self, node: str) -> None:
+        known = [name for name, one in self.topology["nodes"].items() if one["tiers"]]
+        if node not in known:
+            self.error(f"rehearse_node is {node}. The hosts of the cluster are {', '.join(known)}.")
+        elif self.options.director not in ("", node):
+            self.error("rehearse_node and rehearse_director name different hosts. Leave one out.")
+        elif node in self.topology["single_points"]:
+            self.error(f"{self.topology['single_points'][node]} Its loss would be an outage, and no failover.")
+
+    def _check_kill(self, node: str, director: str) -> None:
+        if self.options.kill == "keepalived" and node != director:
+            self.error(f"{node} does not hold the VIP, so nobody would miss its keepalived. Kill interface or host.")
 
     def _preempts(self, router: Mapping[str, Any], director: str) -> bool:
         return self.directors[director].preempt if router["preempt"] is None else bool(router["preempt"])
@@ -177,7 +229,9 @@ class _Planner:
             self.error(f"rehearse_path is {self.options.path!r}. It must begin with a slash.")
         if self.options.limit:
             self.error("--limit leaves hosts out that a rehearsal needs. Run it without.")
-        if len(self.names) < 2:
+        if self.options.node:
+            self._check_node(self.options.node)
+        elif len(self.names) < 2:
             self.error(f"{', '.join(self.names)} is the only director: no other could take the VIP over.")
         if self.options.director and self.options.director not in self.names:
             self.error(f"rehearse_director is {self.options.director}. The directors are {', '.join(self.names)}.")
@@ -217,10 +271,14 @@ class _Planner:
         return None
 
     def _read_directors(self) -> None:
-        for name in self.names:
-            words = self.directors[name].words
+        for name, director in self.directors.items():
+            words = director.words
             if words is None:
-                self.error(f"{name} is unreachable. All directors must be healthy before one is broken.")
+                self.error(
+                    f"{name} is unreachable. All directors must be healthy before one is broken."
+                    if name in self.names
+                    else f"{name} is unreachable. Bring it back first."
+                )
                 continue
             try:
                 self.readings[name] = read(words, vips(self.routers))
@@ -229,19 +287,20 @@ class _Planner:
 
     def _director(self, vip: str) -> str:
         """The holder of the VIP; empty with an error where it is not to be broken."""
-        holders = [name for name, reading in self.readings.items() if vip in reading.state.vips]
+        holders = [name for name, reading in self._of_directors().items() if vip in reading.state.vips]
         if len(holders) != 1:
             self.error(f"{vip} is held by {' and '.join(holders) or 'no director'}. Exactly one must hold it.")
         elif self.options.director not in ("", holders[0]):
             self.error(
                 f"{self.options.director} does not hold {vip}, {holders[0]} does. Nobody would notice the loss of a"
                 f" backup, so that it would prove nothing. Move the VIP first, or leave rehearse_director out."
+                " rehearse_node takes any host."
             )
         return holders[0] if len(holders) == 1 else ""
 
     def _check_peers(self, director: str) -> None:
         own = self.readings[director].state
-        for name, reading in self.readings.items():
+        for name, reading in self._of_directors().items():
             if not reading.state.active:
                 self.error(f"keepalived of {name} is not active. All directors must be healthy before one is broken.")
             elif not reading.state.rules:
@@ -251,29 +310,27 @@ class _Planner:
                 shown = "; ".join(other[:3]) + (f" and {len(other) - 3} more" if len(other) > 3 else "")
                 self.error(f"The IPVS tables of {director} and {name} differ: {shown}.")
 
-    def _check_power(self, director: str) -> None:
-        own, container = self.directors[director], self.readings[director].container
+    def _check_power(self, node: str) -> None:
+        own, container = self.directors[node], self.readings[node].container
         if self.options.kill != "host":
             return
         if bool(own.power_off) != bool(own.power_on):
             self.error("rehearse_power_off and rehearse_power_on go together: one of them is not given.")
         elif not own.power_off and container not in ("", "none"):
             self.error(
-                f"{director} is a container ({container}): a crash would be its host's. Give the commands that cut its"
+                f"{node} is a container ({container}): a crash would be its host's. Give the commands that cut its"
                 " power and give it back, run on the controller, as rehearse_power_off and rehearse_power_on."
             )
 
-    def _device(self, router: Mapping[str, Any], director: str) -> str:
-        """What carries VRRP, and with it the VIP."""
-        if not director:
-            return ""
-        member = router["members"][director]
+    def _device(self, router: Mapping[str, Any], node: str) -> str:
+        """What carries VRRP, and with it the VIP; on other hosts, their own address."""
+        member = router["members"].get(node) or {"address": self.topology["nodes"][node]["address"], "interface": ""}
         address = _canonical(member["address"])
-        interfaces = self.readings[director].interfaces
+        interfaces = self.readings[node].interfaces
         by_address = next((name for name, addresses in interfaces.items() if address in addresses), "")
         device: str = member["interface"] or by_address
         if self.options.kill == "interface" and device not in interfaces:
-            self.error(f"{director} has no interface {device or 'with ' + address}.")
+            self.error(f"{node} has no interface {device or 'with ' + address}.")
         return device
 
 
@@ -288,12 +345,13 @@ def _url(address: str, port: int, path: str) -> str:
 
 def warning(plan: Mapping[str, Any]) -> str:
     """What somebody must read before it happens."""
-    director, heir, address = plan["director"], plan["heir"], plan["address"]
+    node, heir, address = plan["node"], plan["heir"], plan["address"]
+    then = f"{heir} must take {address} over" if heir else "the other hosts must go on without it"
     return "\n".join(
         [
-            f"This breaks {director} on purpose, which holds {address}.",
+            f"This breaks {node} on purpose, which holds {address}." if heir else f"This breaks {node} on purpose.",
             f"  broken    {what(plan)}",
-            f"  then      {heir} must take {address} over; for up to {plan['bound_s']:.2f} s requests may fail",
+            f"  then      {then}; for up to {plan['bound_s']:.2f} s requests may fail",
             f"  restored  {_restored(plan)}",
             f"  measured  by {plan['probe']}, {plan['rate']:g} requests a second to {plan['url']}",
         ]
@@ -302,21 +360,21 @@ def warning(plan: Mapping[str, Any]) -> str:
 
 def what(plan: Mapping[str, Any]) -> str:
     """What is broken, in a few words."""
-    director = plan["director"]
+    node = plan["node"]
     if plan["kill"] == "keepalived":
-        return f"all processes of keepalived on {director} are killed (SIGKILL)"
+        return f"all processes of keepalived on {node} are killed (SIGKILL)"
     if plan["kill"] == "interface":
-        return f"interface {plan['device']} of {director} is taken down, and whatever else uses it with it"
+        return f"interface {plan['device']} of {node} is taken down, and whatever else uses it with it"
     if plan["power_off"]:
-        return f"{director} loses its power: {plan['power_off']}"
-    return f"{director} crashes and boots, and writes nothing to disk before: echo b > /proc/sysrq-trigger"
+        return f"{node} loses its power: {plan['power_off']}"
+    return f"{node} crashes and boots, and writes nothing to disk before: echo b > /proc/sysrq-trigger"
 
 
 def _restored(plan: Mapping[str, Any]) -> str:
     if plan["kill"] == "keepalived":
         return "systemd starts it again at once, or else this playbook does"
     if plan["kill"] == "interface":
-        return f"{plan['director']} itself takes it up again after {plan['down_s']:g} s, or this playbook before"
+        return f"{plan['node']} itself takes it up again after {plan['down_s']:g} s, or this playbook before"
     if plan["power_off"]:
         return f"this playbook gives it back: {plan['power_on']}"
     return f"it boots by itself; this playbook waits {plan['return_s']:g} s"

@@ -122,7 +122,8 @@ def report(plan: Mapping[str, Any], seen: Seen) -> dict[str, Any]:
         "limit_s": limit_s,
         "kill": plan["kill"],
         "what": _rehearsal_plan.what(plan),
-        **{name: plan[name] for name in ("director", "heir", "service", "router", "address", "url", "probe", "rate")},
+        **{name: plan[name] for name in ("node", "director", "heir", "bound_by")},
+        **{name: plan[name] for name in ("service", "router", "address", "url", "probe", "rate")},
         "timeout_s": plan["timeout"],
         "begun_at": _iso(begun_at),
         "requests": whole.requests,
@@ -195,7 +196,7 @@ def _events(plan: Mapping[str, Any], order: _Order, begun_at: float, ended_at: f
         ("begun", f"{probe} starts the probe", Mark(begun_at, probe)),
         ("killed", _rehearsal_plan.what(plan), order.killed),
         ("moved", f"{moved.host if moved else ''} holds {plan['address']}", moved),
-        ("restored", _RESTORED[plan["kill"]].format(director=director, device=plan["device"]), order.restored),
+        ("restored", _RESTORED[plan["kill"]].format(node=plan["node"], device=plan["device"]), order.restored),
         ("returned", f"{director} holds {plan['address']} again", order.returned),
         ("ended", f"{probe} stops the probe", Mark(ended_at, probe)),
     ]
@@ -212,9 +213,9 @@ def _events(plan: Mapping[str, Any], order: _Order, begun_at: float, ended_at: f
 
 
 _RESTORED = {
-    "keepalived": "keepalived of {director} runs again",
-    "interface": "interface {device} of {director} is up",
-    "host": "{director} has power again",
+    "keepalived": "keepalived of {node} runs again",
+    "interface": "interface {device} of {node} is up",
+    "host": "{node} has power again",
 }
 
 

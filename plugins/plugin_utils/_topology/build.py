@@ -29,8 +29,8 @@ def build(inventory: Inventory) -> Topology:
     topology = derive(declared, [tier.open_ports for tier in _PACKAGES])
     for tier in _PACKAGES:
         tier.derive(topology, declared)
-    topology.single_points.extend(single_points(declared))
-    topology.summary.extend(f"single point of failure: {words}" for words in topology.single_points)
+    topology.single_points.update(single_points(declared))
+    topology.summary.extend(f"single point of failure: {words}" for words in topology.single_points.values())
     return topology
 
 

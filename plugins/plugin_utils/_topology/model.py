@@ -676,8 +676,8 @@ class Topology:
     groups: dict[str, list[str]]
     database: Database = field(default_factory=Database)
     replicated_storage: ReplicatedStorage = field(default_factory=ReplicatedStorage)
-    # What the cluster would not survive, a sentence for each.
-    single_points: list[str] = field(default_factory=list)
+    # What the cluster would not survive, a sentence for each host or server.
+    single_points: dict[str, str] = field(default_factory=dict)
     # Empty for the only one of an inventory.
     cluster: str = ""
 

@@ -19,6 +19,7 @@
 
 - name: Restart outdated bricks, one host at a time
   ansible.builtin.include_tasks: restart.yml
-  loop: "{{ __glusterfs_plan.outdated }}"
+  # site deploys the other hosts while one is down, and leaves this to a later run.
+  loop: "{{ [] if __glusterfs_in_site | default(false) and __glusterfs_plan.absent else __glusterfs_plan.outdated }}"
   loop_control:
     loop_var: __glusterfs_turn

@@ -98,6 +98,26 @@ groups:
         for: 30s
         labels: {severity: warning}
         annotations: *words
+      - alert: HaWebStorageNoQuorum
+        expr: max without (text, remedy) (ha_web_finding{code="storage_no_quorum"})
+        for: 15s
+        labels: {severity: critical}
+        annotations: *words
+      - alert: HaWebStorageDegraded
+        expr: max without (text, remedy) (ha_web_finding{code="storage_degraded"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebStorageUnhealed
+        expr: max without (text, remedy) (ha_web_finding{code="storage_unhealed"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebStorageFilling
+        expr: max without (text, remedy) (ha_web_finding{code="storage_filling"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
       - alert: HaWebStorageGone
         expr: max without (text, remedy) (ha_web_finding{code="storage_gone"})
         for: 15s

@@ -17,11 +17,11 @@ RESUMES_S = 5.0
 MOVES_S = 1.0
 _DATA = "/var/lib/mysql"
 # Its cable stays plugged in, so the member learns nothing from its interface.
-_CUT = (
+CUT = (
     "printf '%s\\n' 'qdisc add dev eth0 ingress' 'filter add dev eth0 ingress matchall action drop'"
     " 'qdisc add dev eth0 root netem loss 100%' | tc -batch -"
 )
-_MENDED = "tc qdisc del dev eth0 root; tc qdisc del dev eth0 ingress"
+MENDED = "tc qdisc del dev eth0 root; tc qdisc del dev eth0 ingress"
 _FILL = f"cd {_DATA}; fallocate -l 1G .full; dd if=/dev/zero of=.fuller bs=4k; true"
 
 
@@ -63,10 +63,10 @@ def _power_loss(database: Database, writes: Writes, victim: str) -> None:
 def _cut_off(database: Database, writes: Writes, victim: str) -> None:
     cluster = database.cluster
     try:
-        _outlived(database, writes, victim, cluster.command_at(victim, _CUT))
+        _outlived(database, writes, victim, cluster.command_at(victim, CUT))
         wait_for(f"{victim} to give the VIP up", lambda: victim not in database.holders(), 30)
     finally:
-        cluster.run(victim, _MENDED)
+        cluster.run(victim, MENDED)
 
 
 def _link_cut(database: Database, writes: Writes, victim: str) -> None:

@@ -9,7 +9,18 @@ from dataclasses import replace
 
 from ..declared.declaration import Declaration
 from ..declared.protocols import FTP, FTP_DATA
-from ..model import CHECKED_OVER, FAMILIES, Bfd, Handover, Opening, SyncDaemon, Topology, VirtualRouter, VirtualService, family
+from ..model import (
+    CHECKED_OVER,
+    FAMILIES,
+    Bfd,
+    Handover,
+    Opening,
+    SyncDaemon,
+    Topology,
+    VirtualRouter,
+    VirtualService,
+    family,
+)
 from ..tiers import exporters
 from .routers import sending_addresses
 from .services import Serving, servers_of
@@ -154,8 +165,12 @@ def _shutdown(found: dict[str, Openings], declared: Declaration, handover: Hando
     """A director that serves tells the others before it shuts down."""
     for name in declared.directors:
         to = declared.addresses[name]
-        if senders := [one for host in handover.serving if host != name and (one := declared.address(host, family(to)))]:
-            found[name].add("shutdown", "handover", family(to), "tcp", handover.port, sources=senders, destinations=[to])
+        if senders := [
+            one for host in handover.serving if host != name and (one := declared.address(host, family(to)))
+        ]:
+            found[name].add(
+                "shutdown", "handover", family(to), "tcp", handover.port, sources=senders, destinations=[to]
+            )
 
 
 def _caches(found: dict[str, Openings], declared: Declaration) -> None:

@@ -10,15 +10,13 @@ from ..declared.declaration import Declaration
 from ..declared.fields import names
 
 
-def single_points(declared: Declaration) -> list[str]:
+def single_points(declared: Declaration) -> dict[str, str]:
     """Return a sentence for each."""
     found: dict[str, list[str]] = {}
     for host, what in (*_routers(declared), *_servers(declared), *_data(declared)):
         found.setdefault(host, []).append(what)
-    return [
-        *(f"{host} has no stand-in as {', as '.join(dict.fromkeys(parts))}." for host, parts in found.items()),
-        *_filers(declared),
-    ]
+    own = {host: f"{host} has no stand-in as {', as '.join(dict.fromkeys(parts))}." for host, parts in found.items()}
+    return dict(_filers(declared)) | own
 
 
 def _routers(declared: Declaration) -> Iterator[tuple[str, str]]:
@@ -48,8 +46,8 @@ def _data(declared: Declaration) -> Iterator[tuple[str, str]]:
             yield host, f"storage of {names(shares)}"
 
 
-def _filers(declared: Declaration) -> Iterator[str]:
+def _filers(declared: Declaration) -> Iterator[tuple[str, str]]:
     """What stands behind an address of somebody else is not known."""
     for server in dict.fromkeys(one.server for one in declared.shares if len(one.external) == 1):
         shares = names([one.name for one in declared.shares if one.server == server])
-        yield f"{server} has no stand-in that the inventory knows of as storage of {shares}."
+        yield server, f"{server} has no stand-in as storage of {shares}, unless its address moves to another machine."

@@ -14,8 +14,8 @@ from ..declared.declaration import Declaration
 from ..declared.fields import names
 from ..rules.findings import same_names, shared_values
 from .declared import REPLICATED, DeclaredShare
-from .paths import belongs_to_the_system
 from .derived import reached_at
+from .paths import belongs_to_the_system
 
 # GlusterFS puts the names of volume and brick into one file name.
 _LONGEST_NAME = 80

@@ -48,6 +48,7 @@ const node = (one) => ({
     error: '',
     units: unknown(one.units),
     exporters: unknown(one.exporters),
+    ...(one.replica && { replica: { state: 'unknown', pending: null, room_bytes: null } }),
 });
 
 const web = (one) => ({
@@ -69,6 +70,7 @@ export function forgotten(state) {
         ...state,
         verdict: { level: 'unknown', text: 'Nothing is known of the cluster now.' },
         findings: [],
+        single_points: state.single_points?.filter(({ now }) => !now),
         directors: state.directors.map(director),
         services: state.services.map(service),
         web: state.web.map(web),

@@ -19,7 +19,7 @@ import { theme } from './theme.js';
 import { tiers } from './tiers.js';
 import { timeline } from './timeline.js';
 import { topology } from './topology.js';
-import { findings, verdict, verdictBar } from './verdict.js';
+import { findings, singlePoints, verdict, verdictBar } from './verdict.js';
 import { web } from './web.js';
 
 const REFRESH = 15; // seconds between two questions for what does not stream
@@ -39,7 +39,7 @@ const main = document.getElementById('main');
 const overview = () => [
     findings(app),
     section('cluster', 'Cluster', null, h('div', { class: 'card picture' }, topology(app.state, app.width))),
-    services(app), directors(app), web(app), ...tiers(app),
+    singlePoints(app), services(app), directors(app), web(app), ...tiers(app),
 ];
 
 const VIEWS = {

@@ -3,7 +3,7 @@
 /** A section for each tier that has nodes and no view of its own. */
 
 import { h } from './dom.js';
-import { UNKNOWN, count, number, span, whole } from './format.js';
+import { UNKNOWN, bytes, count, number, span, whole } from './format.js';
 import { badge, badges, exporters, facts, figure, section } from './parts.js';
 import { tierState, voter } from './words.js';
 
@@ -12,11 +12,17 @@ const member = ({ state, lag }) => [
     ['Lag', figure(lag === null ? UNKNOWN : count(lag, 'transaction'))],
 ];
 
+const replica = ({ pending, room_bytes: room }) => [
+    ['Files to heal', figure(pending === null ? UNKNOWN : whole(pending))],
+    ['Room', figure(room === null ? UNKNOWN : bytes(room))],
+];
+
 const card = (state, tier, node) => h('article', { class: 'card', 'data-key': node.name },
     h('header', null, h('h3', null, node.name), badge(tierState(state, tier, node))),
     node.error ? h('p', { class: 'reason' }, node.error) : null,
     facts([
         ...(tier === 'database' ? member(voter(state, tier, node)) : []),
+        ...(node.replica ? replica(node.replica) : []),
         Object.keys(node.units).length && ['Units', badges(Object.entries(node.units))],
         Object.keys(node.exporters).length && ['Exporters', exporters(node)],
         node.shares.length && ['Shares', h('code', null, node.shares.join(', '))],

@@ -5,6 +5,7 @@
 import { h } from './dom.js';
 import { span } from './format.js';
 import { icon } from './icons.js';
+import { section } from './parts.js';
 import { tone, word } from './words.js';
 
 /** {level, text}: the service's verdict while its data is fresh, else that it is not. */
@@ -41,4 +42,13 @@ export function findings(app) {
     if (!all.length) return null;
     return h('section', { class: 'findings', 'aria-label': 'Findings', 'data-key': 'findings' },
         h('ul', null, all.map(finding)));
+}
+
+/** What the cluster would not survive: first because of what has failed, then by its inventory. */
+export function singlePoints({ state }) {
+    const all = state.single_points ?? [];
+    if (!all.length) return null;
+    const title = all.some(({ now }) => now) ? 'The next loss can be one too many' : 'Single points of failure';
+    return section('single-points', title, null,
+        h('ul', { class: 'card lines' }, all.map(({ text }) => h('li', { 'data-key': text }, text))));
 }

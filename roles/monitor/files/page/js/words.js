@@ -58,6 +58,7 @@ export const voter = (state, tier, node) =>
 /** A node in one word, by its part in a tier. */
 export function tierState(state, tier, node) {
     if (tier === 'database' && state.database_cluster.writers.includes(node.name)) return 'writer';
+    if (node.replica && node.replica.state !== 'ok') return node.replica.state;
     return voter(state, tier, node)?.state ?? nodeState(node);
 }
 

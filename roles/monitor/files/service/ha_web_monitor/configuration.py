@@ -105,6 +105,8 @@ class Configuration:
     prometheus: str
     secret: bytes = field(repr=False)
     database_vip: str = ""
+    volumes: tuple[str, ...] = ()  # of replicated storage
+    single_points: dict[str, str] = field(default_factory=dict)  # a sentence by host
 
     def group(self, name: str) -> list[Node]:
         """Return the nodes of a group."""
@@ -164,6 +166,8 @@ def _build(data: dict[str, Any], secret: str) -> Configuration:
         ports=dict(data["web_ports"]),
         secret=secret.encode(),
         database_vip=data.get("database_vip", ""),
+        volumes=tuple(data.get("volumes", ())),
+        single_points=dict(data.get("single_points", {})),
     )
 
 

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import PurePosixPath
 from typing import Any, NamedTuple
 
-from . import pool
+from . import pool, storage
 from .configuration import Configuration, Router, Service
 from .database import SERVING, TIERS, UNITS, Database
 from .figures import Figures
@@ -20,12 +20,13 @@ _FULL = 0.02  # of a disk, that is left
 _RENEW_DAYS = 14
 _CLOCK = 10  # seconds
 # Tiers whose nodes may fail without an outage, with the prefix of their findings' codes.
-_REDUNDANT = {"servers": "host", "monitor": "monitor"}
+_REDUNDANT = {"servers": "host", storage.TIER: "host", "monitor": "monitor"}
 # Units whose failure keepalived_down and exporter_down report, and sooner than the nodes do.
 _WATCHED = {"directors": ("keepalived",), "web": ("nginx", "apache2", "php*-fpm")}
 # Galera makes the writer wait for a member that is 16 transactions behind, or some more in a larger cluster.
 _LAG = 10
 _WATCHER = "ha-web-database-watcher"
+_STORAGE_WATCHER = "ha-web-glusterfs-watcher"
 _VOTERS = {
     "synced": "is synced",
     "donor": "is a donor",
@@ -61,6 +62,7 @@ class Situation(NamedTuple):
     scrapes: Scrapes
     directors: Sequence[Director]
     database: Database
+    replicas: dict[str, storage.Replica]
     state: dict[str, Any]
 
     def seen(self, node: str) -> Seen:
@@ -70,7 +72,10 @@ class Situation(NamedTuple):
 
 def findings(situation: Situation) -> list[Finding]:
     """Return them all, the worst first, and among equals in the order below."""
-    kinds = (_routers, _directors, _tables, _services, _database, _shares, _hosts, _daemons, _machines, _history)
+    kinds = (
+        *(_routers, _directors, _tables, _services, _database, _copies, _bricks, _shares),
+        *(_hosts, _daemons, _machines, _history),
+    )
     return sorted((one for kind in kinds for one in kind(situation)), key=lambda one: _LEVELS.index(one.level))
 
 
@@ -466,6 +471,58 @@ def _explained(situation: Situation) -> set[str]:
     voters = situation.database.voters
     named = {name for one in _database(situation) for name in one.nodes}
     return {name for name in named if voters[name].state not in SERVING}
+
+
+def _copies(situation: Situation) -> Iterator[Finding]:
+    replicas = situation.replicas
+    if lost := storage.lost(replicas):
+        left, down = len(replicas) - len(lost), [name for name in lost if replicas[name].state == "down"]
+        why = ", ".join(f"{name} does not answer" if name in down else f"a brick of {name} is stopped" for name in lost)
+        serves = left >= storage.QUORUM
+        yield Finding(
+            "warning" if serves else "critical",
+            "storage_degraded" if serves else "storage_no_quorum",
+            f"Replicated storage has {left} of {len(replicas)} copies: {why}. "
+            + ("The next loss stops it." if serves else "It serves nobody."),
+            f"Start {' and '.join(down)}, or put another host in its place and run site.yml."
+            if down
+            else "Run site.yml, which also refills a new disk. The reason is in /var/log/glusterfs/bricks.",
+            lost,
+            [{}],
+        )
+
+
+def _bricks(situation: Situation) -> Iterator[Finding]:
+    replicas = situation.replicas
+    if files := sorted({f"{path} in {volume}" for one in replicas.values() for volume, path in one.unhealed}):
+        yield Finding(
+            "warning",
+            "storage_unhealed",
+            f"Files of replicated storage do not heal: {', '.join(files[:5])}.",
+            'See "Files that do not heal" in docs/storage.md. Until then no host can be updated.',
+            [name for name, one in replicas.items() if one.unhealed],
+            [{}],
+        )
+    for name, one in replicas.items():
+        if one.filling:
+            room = f"{(one.room_bytes or 0) / 2**20:,.0f} MiB are left until it refuses writes"
+            yield Finding(
+                "warning" if one.room_bytes else "critical",
+                "storage_filling",
+                f"The disk of replicated storage on {name} fills: {room if one.room_bytes else 'it refuses writes'}.",
+                "Enlarge the disk, or delete files through a web server's mount, never in a brick.",
+                [name],
+                [{"node": name}],
+            )
+        elif one.state == "stale":
+            yield Finding(
+                "warning",
+                "storage_stale",
+                f"The state of replicated storage on {name} is not known: its metrics are stale or missing.",
+                f"Look at the unit {_STORAGE_WATCHER} on {name}.",
+                [name],
+                [{"code": "stale", "node": name, "unit": _STORAGE_WATCHER}],
+            )
 
 
 def _shares(situation: Situation) -> Iterator[Finding]:

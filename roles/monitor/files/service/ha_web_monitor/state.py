@@ -7,11 +7,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from . import pool
+from . import pool, storage
 from .configuration import Configuration, Node, Service, Tier
 from .database import UNITS, Database, database
 from .figures import Figures
 from .findings import Situation, findings, verdict
+from .single_points import single_points
 from .view import (
     MOUNT_LIMIT,
     NODE_PERIOD,
@@ -33,7 +34,7 @@ def state(configuration: Configuration, scrapes: Scrapes, now: float) -> dict[st
     """Return the state, with what is wrong in it."""
     known = situation(configuration, scrapes, now)
     found = [one.shown() for one in findings(known)]
-    return {**known.state, "findings": found, "verdict": verdict(known, found)}
+    return {**known.state, "findings": found, "verdict": verdict(known, found), "single_points": single_points(known)}
 
 
 def situation(configuration: Configuration, scrapes: Scrapes, now: float) -> Situation:
@@ -69,7 +70,10 @@ def situation(configuration: Configuration, scrapes: Scrapes, now: float) -> Sit
         # Nodes report a unit that takes long to start as stopped.
         for node in (one for one in answer["database"] if cluster.members[one["name"]].state == "joining"):
             node["units"] |= {name: "starting" for name in UNITS if node["units"].get(name) == "stopped"}
-    return Situation(configuration, scrapes, found, cluster, answer)
+    replicas = storage.replicas(configuration, scrapes)
+    for node in answer.get(storage.TIER, ()):
+        node["replica"] = {key: getattr(replicas[node["name"]], key) for key in ("state", "pending", "room_bytes")}
+    return Situation(configuration, scrapes, found, cluster, replicas, answer)
 
 
 def _database(configuration: Configuration, cluster: Database) -> dict[str, Any]:
@@ -155,7 +159,7 @@ def _node(configuration: Configuration, tier: Tier, node: Node, scrapes: Scrapes
         "load": latest(seen).one("node_load1"),
         "units": {one.name: one.state for one in units(tier, node.name, scrapes)},
         "exporters": exporters(tier, node.name, scrapes),
-        "shares": [share.path for share in configuration.shares if share.server == node.name],
+        "shares": [share.path for share in configuration.shares if node.name in share.server.split(", ")],
     }
 
 

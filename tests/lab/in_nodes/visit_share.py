@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 """Three visitors, each once a second: one uploads, one downloads the last upload, one counts in a session.
 
-    python3 visitors.py ADDRESS
+    python3 visit_share.py ADDRESS
 
 Prints its process, then a line for each request, until SIGTERM or for 20 minutes. The result of a request is the number
 of the file or the count, or null where it has failed.
@@ -12,7 +12,6 @@ from __future__ import annotations
 
 import json
 import os
-import re
 import signal
 import sys
 import threading
@@ -42,9 +41,8 @@ def download() -> int | None:
     return number if ask(f"/file.php?n={number}") == f"{number}\n" else None
 
 
-def session() -> int | None:
-    found = re.search(r"session: kept\ncount: (\d+)", ask("/index.php"))
-    return int(found[1]) if found else None
+def session() -> int:
+    return int(ask("/count.php?in=session"))
 
 
 def visit(what: Callable[[], int | None]) -> None:
@@ -52,7 +50,7 @@ def visit(what: Callable[[], int | None]) -> None:
         at = time.time()
         try:
             result = what()
-        except OSError:
+        except (OSError, ValueError):
             result = None
         said = {"what": what.__name__, "at": at, "took": time.time() - at, "result": result}
         os.write(1, f"{json.dumps(said)}\n".encode())

@@ -1,0 +1,109 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Faults of hosts that do everything, while people use the site."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from typing import NamedTuple
+
+from ..cluster import Cluster
+from ..measure.database import Database
+from ..measure.people import People, Request
+from ..measure.storage import BRICKS, Storage
+from ..settings import IN_NODES
+from .database import CUT, MENDED
+
+# From then on no request fails.
+RECOVERS_S = 10
+# Beyond the bound, and beyond the time in which bricks free the host's locks.
+_AWAY_S = RECOVERS_S + 1
+
+
+class Result(NamedTuple):
+    """``at`` is the time of the fault. ``requests`` are those that had not ended by then."""
+
+    at: float
+    requests: list[Request]
+
+    @property
+    def failed(self) -> list[Request]:
+        return [one for one in self.requests if one.error]
+
+    @property
+    def waits(self) -> list[float]:
+        """The seconds of those that took more than three, and succeeded."""
+        return [one.end - one.at for one in self.requests if not one.error and one.end - one.at > 3]
+
+    @property
+    def last_failure_s(self) -> float:
+        """How long after the fault the last request was sent that failed."""
+        return max([0.0, *(one.at - self.at for one in self.failed)])
+
+
+def now(cluster: Cluster) -> float:
+    return cluster.command_at(cluster.client, "true")
+
+
+def wait_until_whole(cluster: Cluster) -> None:
+    Database(cluster).wait_until_whole()
+    Storage(cluster).wait_until_whole()
+    cluster.wait_until_healthy(120)
+
+
+def lose_power(cluster: Cluster, hosts: Sequence[str]) -> float:
+    """All in one instant; return when. They still have to be killed."""
+    at = now(cluster) + 2 * len(hosts)
+    program = IN_NODES / "lose_power.py"
+    with ThreadPoolExecutor(len(hosts)) as pool:
+        return min(map(float, pool.map(lambda one: cluster.python(one, program, at, BRICKS, "/var/lib/mysql"), hosts)))
+
+
+def _power_loss(people: People, host: str) -> float:
+    at = lose_power(people.cluster, [host])
+    people.wait_until_served(at + _AWAY_S)
+    people.cluster.power_cycle(host)
+    return at
+
+
+def _cut_off(people: People, host: str) -> float:
+    at = people.cluster.command_at(host, CUT)
+    try:
+        people.wait_until_served(at + _AWAY_S)
+    finally:
+        people.cluster.run(host, MENDED)
+    return at
+
+
+def _reboot(people: People, host: str) -> float:
+    at = people.cluster.shut_down(host)
+    people.cluster.power_on(host)
+    return at
+
+
+def _all_lose_power(people: People, first: str) -> float:
+    """They boot in the order of the group, from this one on."""
+    cluster, hosts = people.cluster, people.cluster.web
+    at = lose_power(cluster, hosts)
+    with ThreadPoolExecutor(len(hosts)) as pool:
+        list(pool.map(cluster.kill, hosts))
+    for host in [*hosts, *hosts][hosts.index(first) :][: len(hosts)]:
+        cluster.power_on(host)
+    return at
+
+
+FAULTS: dict[str, Callable[[People, str], float]] = {
+    "power-loss": _power_loss,
+    "cut-off": _cut_off,
+    "reboot": _reboot,
+    "all-power-loss": _all_lose_power,
+}
+
+
+def inject(people: People, name: str, host: str) -> Result:
+    """Break a whole cluster, and wait until it is whole again and serves."""
+    at = FAULTS[name](people, host)
+    wait_until_whole(people.cluster)
+    people.wait_until_served(now(people.cluster))
+    return Result(at, [one for one in list(people.requests) if one.end >= at])

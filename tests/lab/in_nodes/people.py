@@ -1,0 +1,152 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Visitors and an editor of a WordPress, each request on a new connection and without a retry:
+
+    people.py install ADDRESS            makes the site, and prints the path of a first upload
+    people.py use ADDRESS UPLOAD NAME    until SIGTERM; prints its pid, then a line for each request
+    people.py count ADDRESS NAME TIMES   raises both counters of count.php so often, from six threads; prints the values
+
+The editor logs in once. Nobody waits for an answer before the next request.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import http.client
+import itertools
+import json
+import os
+import re
+import signal
+import sys
+import threading
+import time
+import urllib.parse
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+
+SITE, USER, PASSWORD = "blog.example.test", "editor", "the lab's editor"
+PATIENCE_S = 40
+PRINTING = threading.Lock()
+
+
+class RefusedError(Exception):
+    """An answer, and not the wanted one."""
+
+
+class Browser:
+    """Somebody with cookies."""
+
+    def __init__(self, address: str, site: str = SITE) -> None:
+        self._address, self._site = address, site
+        self._cookies: dict[str, str] = {}
+        self._nonce = ""
+
+    def ask(self, path: str, body: bytes | None = None, headers: dict[str, str] | None = None) -> bytes:
+        connection = http.client.HTTPConnection(self._address, timeout=PATIENCE_S)
+        cookies = "; ".join(f"{name}={value}" for name, value in dict(self._cookies).items())
+        try:
+            connection.request(
+                "POST" if body else "GET", path, body, {"Host": self._site, "Cookie": cookies, **(headers or {})}
+            )
+            answer = connection.getresponse()
+            content = answer.read()
+        finally:
+            connection.close()
+        self._cookies.update(one.split(";")[0].split("=", 1) for one in answer.headers.get_all("Set-Cookie", []))
+        if answer.status >= 400 or (answer.status >= 300 and not body):
+            words = " ".join(re.sub(r"(?s)<style.*</style>|<.*?>", " ", content.decode(errors="replace")).split())
+            raise RefusedError(f"{answer.status} of {answer.getheader('X-Served-By')}: {words[:160]}")
+        return content
+
+    def send(self, path: str, **fields: str) -> None:
+        self.ask(path, urllib.parse.urlencode(fields).encode(), {"Content-Type": "application/x-www-form-urlencoded"})
+
+    def log_in(self) -> None:
+        self.send("/wp-login.php", log=USER, pwd=PASSWORD)
+        self._nonce = self.ask("/wp-admin/admin-ajax.php?action=rest-nonce").decode()
+
+    def read(self) -> str:
+        if b"</html>" not in self.ask("/"):
+            raise RefusedError("half a page")
+        return ""
+
+    def post(self, title: str) -> str:
+        content = json.dumps({"title": title, "status": "private"}).encode()
+        self._rest("posts", content, {"Content-Type": "application/json"})
+        return title
+
+    def upload(self, name: str) -> str:
+        """Return its path and its digest."""
+        content = b"%PDF-1.4\n" + os.urandom(200_000)
+        kind = {"Content-Type": "application/pdf", "Content-Disposition": f"attachment; filename={name}.pdf"}
+        path = urllib.parse.urlsplit(self._rest("media", content, kind)["source_url"]).path
+        return f"{path} {hashlib.sha256(content).hexdigest()}"
+
+    def download(self, upload: str) -> str:
+        path, digest = upload.split()
+        if hashlib.sha256(self.ask(path)).hexdigest() != digest:
+            raise RefusedError("another content")
+        return ""
+
+    def count(self, query: str) -> str:
+        return str(int(self.ask(f"/count.php?{query}")))
+
+    def _rest(self, what: str, content: bytes, headers: dict[str, str]) -> dict[str, str]:
+        return dict(
+            json.loads(self.ask(f"/?rest_route=/wp/v2/{what}", content, {"X-WP-Nonce": self._nonce, **headers}))
+        )
+
+
+def install(address: str) -> None:
+    editor = Browser(address)
+    fields = {"weblog_title": "Lab", "user_name": USER, "admin_email": "editor@example.test", "pw_weak": "on"}
+    editor.send("/wp-admin/install.php?step=2", **fields, admin_password=PASSWORD, admin_password2=PASSWORD)
+    editor.log_in()
+    print(editor.upload("first"))
+
+
+def record(kind: str, act: Callable[[int], str], number: int) -> None:
+    began, result, error = time.time(), "", ""
+    try:
+        result = act(number)
+    except (RefusedError, OSError, http.client.HTTPException, ValueError) as failure:
+        error = f"{type(failure).__name__}: {failure}"
+    with PRINTING:
+        print(json.dumps({"kind": kind, "at": began, "end": time.time(), "result": result, "error": error}), flush=True)
+
+
+def use(address: str, upload: str, name: str) -> None:
+    ended = threading.Event()
+    signal.signal(signal.SIGTERM, lambda *_: ended.set())
+    print(json.dumps({"pid": os.getpid()}), flush=True)
+    editor, visitor = Browser(address), Browser(address)
+    editor.log_in()
+    visitor.count("in=session")
+    # Each with the number of ticks between two of its requests.
+    acts: dict[str, tuple[int, Callable[[int], str]]] = {
+        "download": (8, lambda _number: visitor.download(upload)),
+        "session": (8, lambda _number: visitor.count("in=session")),
+        "flock": (8, lambda _number: visitor.count(f"in=flock&name={name}")),
+        "page": (24, lambda _number: visitor.read()),
+        "post": (40, lambda number: editor.post(f"{name}-{number}")),
+        "upload": (40, lambda number: editor.upload(f"{name}-{number}")),
+    }
+    for tick in itertools.count():
+        for place, (kind, (every, act)) in enumerate(acts.items()):
+            if (tick + 11 * place) % every == 0:
+                threading.Thread(target=record, args=(kind, act, tick)).start()
+        if ended.wait(0.25):
+            return
+
+
+def count(address: str, name: str, times: str) -> None:
+    visitor = Browser(address, address)
+    with ThreadPoolExecutor(6) as pool:
+        for query in ("in=session", f"in=flock&name={name}"):
+            print(visitor.count(query), *pool.map(visitor.count, [query] * (int(times) - 1)))
+
+
+if __name__ == "__main__":
+    acts: dict[str, Callable[..., None]] = {"install": install, "use": use, "count": count}
+    acts[sys.argv[1]](*sys.argv[2:])

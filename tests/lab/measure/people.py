@@ -1,0 +1,93 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""People on a WordPress whose uploads and sessions are on replicated storage, and what they were promised."""
+
+from __future__ import annotations
+
+import json
+import uuid
+from collections import Counter
+from typing import NamedTuple
+
+from ..cluster import Cluster
+from ..node_program import NodeProgram
+from ..report import LabError, wait_for
+from ..settings import IN_NODES
+from .database import Database
+
+PROGRAM = IN_NODES / "people.py"
+UPLOADS = "blog-wp-content-uploads"
+_KINDS = {"download", "session", "flock", "page", "post", "upload"}
+
+
+class Request(NamedTuple):
+    """It was confirmed unless it has an ``error``."""
+
+    kind: str
+    at: float
+    end: float
+    result: str
+    error: str
+
+
+def install(cluster: Cluster) -> str:
+    """Make the site; return path and digest of an upload."""
+    return cluster.python(cluster.client, PROGRAM, "install", cluster.vip).strip()
+
+
+class People:
+    """They use the site from the client for as long as the ``with`` block lasts."""
+
+    def __init__(self, cluster: Cluster, upload: str) -> None:
+        self.cluster = cluster
+        self.requests: list[Request] = []
+        self._name = uuid.uuid4().hex[:12]
+        arguments = ("use", cluster.vip, upload, self._name)
+        self._program = NodeProgram(cluster, cluster.client, PROGRAM, arguments, self._take)
+
+    def _take(self, line: str) -> None:
+        self.requests.append(Request(**json.loads(line)))
+
+    def __enter__(self) -> People:
+        self.wait_until_served(0)
+        return self
+
+    def __exit__(self, *_error: object) -> None:
+        self._program.end(90)
+
+    def wait_until_served(self, since: float, seconds: float = 90) -> None:
+        """Wait until a request of each kind that was sent since then has succeeded."""
+
+        def served() -> bool:
+            self._program.check()
+            return {one.kind for one in list(self.requests) if one.at >= since and not one.error} == _KINDS
+
+        try:
+            wait_for("a request of each kind", served, seconds)
+        except LabError as error:
+            raise LabError("\n".join([str(error), *map(str, self.requests[-12:])])) from error
+
+    def failed(self, since: float = 0) -> list[Request]:
+        return [one for one in list(self.requests) if one.error and one.at >= since]
+
+    def confirmed(self, kind: str) -> list[str]:
+        return [one.result for one in list(self.requests) if one.kind == kind and not one.error]
+
+    def losses(self, copies: dict[str, dict[str, str]]) -> list[str]:
+        """Return what was confirmed and is gone. ``copies`` has, by host, the digests of its uploads by their paths."""
+        posts, database = set(self.confirmed("post")), Database(self.cluster)
+        ask = f"SET wsrep_sync_wait = 1; SELECT post_title FROM blog.wp_posts WHERE post_title LIKE '{self._name}-%'"
+        found = [
+            f"{member} lacks the post {title}"
+            for member in database.members
+            for title in posts - {row[0] for row in database.sql(member, ask)}
+        ]
+        for path, digest in map(str.split, self.confirmed("upload")):
+            name = path.partition("/uploads/")[2]
+            found += [f"{host} lacks the upload {name}" for host, own in copies.items() if own.get(name) != digest]
+        for kind in ("session", "flock"):
+            # A lost update, or a lost session, gives a number out again.
+            found += [
+                f"{kind} counted {one} twice" for one, times in Counter(self.confirmed(kind)).items() if times > 1
+            ]
+        return found + [f"logged out: {one}" for one in self.failed() if "rest_" in one.error]
