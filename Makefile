@@ -137,7 +137,7 @@ soak: venv ## repeats, long runs and variants, in parts of about an hour: make s
 test: venv ## all that must pass before a merge
 	@echo "unit tests and the engine's life, beside each other; each is shown when it has ended"
 	@$(MAKE) --no-print-directory --jobs=2 --output-sync=target unit engine-test
-	@$(LAB) lanes --without=pair lint integration sanity page-test ee-test
+	@$(LAB) lanes --without=database --without=pair lint integration sanity page-test ee-test
 
 newcomer: ## the README's commands in a fresh clone with empty caches, timed (15 minutes)
 	@python3 tests/newcomer.py

@@ -57,6 +57,7 @@ jobs:
           - molecule SCENARIO=forwarding
           - molecule SCENARIO=ipvs
           - molecule SCENARIO=pair
+          - molecule SCENARIO=three_hosts
           - molecule SCENARIO=roles
           - molecule SCENARIO=upgrade
           - molecule SCENARIO=web

@@ -7,7 +7,7 @@ ansible:
     prepare: prepare.yml
 
 scenario:
-  # The soak replicated has check mode and the second run.
+  # Its soak has the second run, and the soak replicated has check mode.
   test_sequence:
     - destroy
     - create

@@ -191,8 +191,12 @@ def switch(run: Run, mount: Mount) -> None:
     scope = ["systemd-run", "--quiet", "--scope", "--property=DefaultDependencies=no"]
     # As in its unit.
     scope += ["nice", "--adjustment=-5", "choom", "--adjust=-500", "--"] if mount.get("replicated") else []
+    new = deployed(mount)
+    if new["type"] == "glusterfs":
+        # Or it would be named after the temporary folder.
+        new["options"].insert(0, f"log-file=/var/log/glusterfs/{mount['path'].strip('/').replace('/', '-')}.log")
     with _mount_point(run) as folder:
-        _mount(lambda command: run(scope + command), deployed(mount), folder)
+        _mount(lambda command: run(scope + command), new, folder)
         # Else the unmount would wait while the kernel takes leave of the old server.
         old = os.open(path, os.O_PATH)
         try:

@@ -131,7 +131,8 @@ argument_specs:
           - C(name) is the only key that is required. C(server) defaults to the first of the group C(storage),
             C(clients) to the group C(web), C(path) to C(name) below O(ha_web_storage_root), and C(mount) to C(name)
             below C(/srv/ha-web).
-          - By default there is one, C(shared), where the group C(storage) has a host; an empty list is none.
+          - Where the group C(replicated_storage) has hosts, a share without C(server) and C(type) is there.
+          - By default there is one, C(shared), where one of the two groups has a host; an empty list is none.
           - C(docs/storage.md) shows every key.
         version_added: 0.2.0
         type: list

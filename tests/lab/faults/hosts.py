@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from ..cluster import Cluster
 from ..measure.database import Database
-from ..measure.people import People, Request
+from ..measure.people import QUICK, People, Request
 from ..measure.storage import BRICKS, Storage
 from ..settings import IN_NODES
 from .database import CUT, MENDED
@@ -22,10 +22,18 @@ _AWAY_S = RECOVERS_S + 1
 
 
 class Result(NamedTuple):
-    """``at`` is the time of the fault. ``requests`` are those that had not ended by then."""
+    """A fault, from when it happened until the cluster was whole again, and the requests of that time."""
 
+    name: str
+    host: str
     at: float
     requests: list[Request]
+
+    def __str__(self) -> str:
+        return (
+            f"{self.name} of {self.host}: {len(self.requests)} requests, {len(self.waits)} waited, at most"
+            f" {max(self.waits, default=0):.1f} s; {len(self.failed)} failed, the last sent after {self.last_failure_s:.1f} s"
+        )
 
     @property
     def failed(self) -> list[Request]:
@@ -33,13 +41,31 @@ class Result(NamedTuple):
 
     @property
     def waits(self) -> list[float]:
-        """The seconds of those that took more than three, and succeeded."""
-        return [one.end - one.at for one in self.requests if not one.error and one.end - one.at > 3]
+        """The seconds of those that were under way in the first ten, and succeeded after more than three."""
+        early = (one for one in self.requests if not one.error and one.at < self.at + RECOVERS_S)
+        return [one.end - one.at for one in early if one.end - one.at > 3]
 
     @property
     def last_failure_s(self) -> float:
         """How long after the fault the last request was sent that failed."""
         return max([0.0, *(one.at - self.at for one in self.failed)])
+
+    def unexcused(self) -> list[str]:
+        """Return the failures that the fault does not explain."""
+        return [
+            f"{self.name} of {self.host}, {one.at - self.at:.1f} s later: {one}"
+            for one in self.failed
+            if not self._excuses(one)
+        ]
+
+    def _excuses(self, request: Request) -> bool:
+        """A host that is lost takes along what it had or was given: connections, and those to its database."""
+        if self.name == "reboot" or request.end < self.at:
+            return False
+        by_survivor = request.error.startswith("RefusedError") and f"of {self.host}:" not in request.error
+        if by_survivor and self.name != "all-power-loss":
+            return request.kind in ("page", "post", "upload") and request.at < self.at
+        return self.name == "all-power-loss" or request.at < self.at + RECOVERS_S
 
 
 def now(cluster: Cluster) -> float:
@@ -62,7 +88,7 @@ def lose_power(cluster: Cluster, hosts: Sequence[str]) -> float:
 
 def _power_loss(people: People, host: str) -> float:
     at = lose_power(people.cluster, [host])
-    people.wait_until_served(at + _AWAY_S)
+    people.wait_until_served(at + _AWAY_S, kinds=(*QUICK, "page"))
     people.cluster.power_cycle(host)
     return at
 
@@ -70,7 +96,7 @@ def _power_loss(people: People, host: str) -> float:
 def _cut_off(people: People, host: str) -> float:
     at = people.cluster.command_at(host, CUT)
     try:
-        people.wait_until_served(at + _AWAY_S)
+        people.wait_until_served(at + _AWAY_S, kinds=(*QUICK, "page"))
     finally:
         people.cluster.run(host, MENDED)
     return at
@@ -101,9 +127,15 @@ FAULTS: dict[str, Callable[[People, str], float]] = {
 }
 
 
-def inject(people: People, name: str, host: str) -> Result:
-    """Break a whole cluster, and wait until it is whole again and serves."""
+def inject(people: People, name: str, host: str) -> Callable[[], Result]:
+    """Break a whole cluster, and wait until it is whole again and serves.
+
+    Returns:
+        what tells the result, once the last request has ended.
+    """
+    began = people.judged_until
     at = FAULTS[name](people, host)
     wait_until_whole(people.cluster)
-    people.wait_until_served(now(people.cluster))
-    return Result(at, [one for one in list(people.requests) if one.end >= at])
+    whole = people.judged_until = now(people.cluster)
+    people.wait_until_served(whole, kinds=QUICK)
+    return lambda: Result(name, host, at, [one for one in list(people.requests) if began <= one.at < whole])

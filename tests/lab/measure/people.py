@@ -7,6 +7,7 @@ from __future__ import annotations
 import json
 import uuid
 from collections import Counter
+from collections.abc import Collection
 from typing import NamedTuple
 
 from ..cluster import Cluster
@@ -17,7 +18,9 @@ from .database import Database
 
 PROGRAM = IN_NODES / "people.py"
 UPLOADS = "blog-wp-content-uploads"
-_KINDS = {"download", "session", "flock", "page", "post", "upload"}
+# The kinds of requests that come every two seconds, and all.
+QUICK = ("download", "session", "flock")
+_KINDS = (*QUICK, "page", "post", "upload")
 
 
 class Request(NamedTuple):
@@ -41,6 +44,8 @@ class People:
     def __init__(self, cluster: Cluster, upload: str) -> None:
         self.cluster = cluster
         self.requests: list[Request] = []
+        # Earlier requests belong to the result of a fault.
+        self.judged_until = 0.0
         self._name = uuid.uuid4().hex[:12]
         arguments = ("use", cluster.vip, upload, self._name)
         self._program = NodeProgram(cluster, cluster.client, PROGRAM, arguments, self._take)
@@ -52,15 +57,19 @@ class People:
         self.wait_until_served(0)
         return self
 
-    def __exit__(self, *_error: object) -> None:
-        self._program.end(90)
+    def __exit__(self, error: object, *_more: object) -> None:
+        try:
+            if not error:
+                self.wait_until_served(self.judged_until)
+        finally:
+            self._program.end(90)
 
-    def wait_until_served(self, since: float, seconds: float = 90) -> None:
+    def wait_until_served(self, since: float, seconds: float = 90, kinds: Collection[str] = _KINDS) -> None:
         """Wait until a request of each kind that was sent since then has succeeded."""
 
         def served() -> bool:
             self._program.check()
-            return {one.kind for one in list(self.requests) if one.at >= since and not one.error} == _KINDS
+            return {one.kind for one in list(self.requests) if one.at >= since and not one.error} >= set(kinds)
 
         try:
             wait_for("a request of each kind", served, seconds)

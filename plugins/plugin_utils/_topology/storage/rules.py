@@ -7,7 +7,7 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Iterator
 
-from ....module_utils._glusterfs.layout import COPIES, volume_of
+from ....module_utils._glusterfs.layout import BRICK_PORTS, COPIES, MANAGEMENT_PORT, volume_of
 from ....module_utils._problems import Problem
 from ..._fields import ip
 from ..declared.declaration import Declaration
@@ -53,6 +53,18 @@ def replicated_storage_speaks_ipv4(declared: Declaration) -> Iterator[Problem]:
     if without := [host for host in hosts if host in declared.addresses and not declared.address(host, "ipv4")]:
         remedy = "Set ha_web_address to one, and ha_web_address6 to the other."
         yield Problem(names(without), "needs an IPv4 address for replicated storage.", remedy)
+
+
+def ports_of_replicated_storage_are_free(declared: Declaration) -> Iterator[Problem]:
+    """Its packet filter comes before IPVS."""
+    for service in declared.services:
+        servers = [one for one in service.real_servers if one.name in declared.groups[REPLICATED]]
+        hosts = [*(one.name for one in servers), *(x for x in declared.directors if x in declared.groups[REPLICATED])]
+        used = {*service.ports, *(service.real_port(one, port) for one in servers for port in service.ports)}
+        taken = sorted(port for port in used if port == MANAGEMENT_PORT or BRICK_PORTS[0] <= port <= BRICK_PORTS[1])
+        if hosts and taken:
+            where = names(dict.fromkeys(hosts))
+            yield Problem(service.item, f"port {taken[0]} is of replicated storage on {where}.", "Choose another.")
 
 
 def replicated_shares_can_name_volumes(declared: Declaration) -> Iterator[Problem]:
@@ -116,7 +128,7 @@ def clients_are_hosts_of_the_cluster(declared: Declaration) -> Iterator[Problem]
     hosts = set(declared.hosts)
     for share in declared.shares:
         for client in share.clients:
-            if client == share.server:
+            if client == share.server and share.exported and client in declared.groups["storage"]:
                 yield Problem(share.item, f"client {client} is its server as well.", "Use the files where they are.")
             elif client not in hosts:
                 yield Problem(share.item, f'client "{client}" {_stranger(client)}', NAME_HOSTS)

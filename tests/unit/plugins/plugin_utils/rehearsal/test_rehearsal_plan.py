@@ -56,7 +56,7 @@ def test_warning_says_all(wishes: dict[str, Any], said: list[dict[str, Any]], to
         (
             {"director": "lvs2"},
             f"lvs2 does not hold {VIP}, lvs1 does. Nobody would notice the loss of a backup, so that it would prove"
-            " nothing. Move the VIP first, or leave rehearse_director out.",
+            " nothing. Move the VIP first, or leave rehearse_director out. rehearse_node takes any host.",
         ),
         ({"service": "mail"}, "rehearse_service is 'mail', which cannot be probed over HTTP. These can: web."),
         ({"probe": "nobody"}, "rehearse_probe is nobody, which the inventory does not have."),
@@ -188,3 +188,40 @@ def test_vip_that_stayed_with_the_other_is_a_difference_there_too() -> None:
 
 def test_group_outside_gives_the_first() -> None:
     assert planned(groups={"outside": ["other", "client"], "all": [*GROUPS["all"], "other"]})["probe"] == "other"
+
+
+STORES = {f"store{number}": {"ansible_host": f"192.0.2.3{number}"} for number in (1, 2, 3)}
+
+
+def any_host(node: str, kill: str = "interface", **declared: Any) -> dict[str, Any]:
+    topology = build(short(**declared)).as_dict()
+    said = healthy()
+    if node in topology["nodes"] and node not in ("lvs1", "lvs2"):
+        own = words(node, rules="").replace("192.0.2.13", topology["nodes"][node]["address"])
+        said.append(director(node, own))
+    return planned(said, topology=topology, node=node, kill=kill)
+
+
+@pytest.mark.parametrize(
+    ("node", "heir", "bound_s", "down_s"),
+    [("lvs1", "lvs2", 0.3258, 10), ("lvs2", "", 0, 10), ("web2", "", 3.2, 10), ("store2", "", 10, 15)],
+)
+def test_any_host_has_the_bound_of_its_parts(node: str, heir: str, bound_s: float, down_s: float) -> None:
+    plan = any_host(node, hosts=STORES, groups={"replicated_storage": list(STORES)})
+    assert (plan["node"], plan["heir"], plan["device"], plan["down_s"]) == (node, heir, "eth0", down_s)
+    assert plan["bound_s"] == pytest.approx(bound_s)
+    assert f"This breaks {node} on purpose" in plan["warning"]
+    assert list(plan["states"]) == ["lvs1", "lvs2"]
+
+
+@pytest.mark.parametrize(
+    ("node", "kill", "error"),
+    [
+        ("web9", "host", "The hosts of the cluster are lvs1, lvs2, web1, web2, store1."),
+        ("store1", "host", "store1 has no stand-in as storage of shared. Its loss would be an outage"),
+        ("web1", "keepalived", "Kill interface or host."),
+    ],
+)
+def test_host_that_is_not_to_be_broken(node: str, kill: str, error: str) -> None:
+    (said,) = any_host(node, kill, storage={"store1": "192.0.2.31"})["errors"]
+    assert error in said

@@ -1,0 +1,19 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+major_changes:
+  - >-
+    Three hosts in the group ``replicated_storage`` keep three copies of all shares, by GlusterFS. They may be the web
+    servers, so that three hosts carry a whole site. See ``docs/storage.md``.
+minor_changes:
+  - >-
+    ``validate``, the summary of ``site`` and the monitor name each single point of failure. The monitor also says when
+    the next loss can be one too many.
+  - rehearse_failover - ``rehearse_node`` breaks any host that has a stand-in.
+  - >-
+    A director that is also a real server drains itself when it shuts down. It tells the other directors at TCP port
+    8849, which a firewall of your own must allow between them.
+bugfixes:
+  - >-
+    On GlusterFS, what was written under a lock could be lost, such as updates of PHP's sessions. Shares of that type are
+    now mounted with ``direct-io-mode=enable``, and ``site`` warns with the options that their volumes need.

@@ -1,0 +1,79 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Each host fails while people use the site. Nothing that was confirmed is lost, and nobody is logged out."""
+
+from __future__ import annotations
+
+import os
+import statistics
+from collections.abc import Iterator
+
+import pytest
+from lab.cluster import Cluster
+from lab.commands.status import table
+from lab.faults.hosts import FAULTS, Result, inject, wait_until_whole
+from lab.measure.people import UPLOADS, People
+from lab.measure.storage import Storage
+from lab.measure.visitors import counters
+from lab.settings import BUILD, SOAK
+
+ROUNDS = [int(seed) for seed in os.environ.get("SEEDS", "").split()] or range(20 if SOAK else 1)
+# Molecule shows nothing until the tests have ended.
+LOG = BUILD / "faults/three_hosts.log"
+SEEN: dict[str, list[Result]] = {}
+
+
+@pytest.fixture(scope="module", autouse=True)
+def log() -> Iterator[None]:
+    LOG.parent.mkdir(parents=True, exist_ok=True)
+    LOG.write_text("")
+    yield
+    rows = [("fault", "runs", "requests", "waited", "longest wait s", "failed", "last failure s", "median")]
+    for name, results in SEEN.items():
+        waits, last = [s for one in results for s in one.waits], [one.last_failure_s for one in results]
+        counts = len(results), sum(len(one.requests) for one in results), len(waits)
+        failed = sum(len(one.failed) for one in results)
+        times = f"{max(waits, default=0):.1f}", str(failed), f"{max(last):.1f}", f"{statistics.median(last):.1f}"
+        rows.append((name, *map(str, counts), *times))
+    tell("\n".join(table(rows)))
+
+
+def tell(text: str) -> None:
+    print(text)
+    with LOG.open("a") as file:
+        print(text, file=file)
+
+
+def test_counters_under_locks(cluster: Cluster) -> None:
+    times = 300 if SOAK else 30
+    assert counters(cluster, times) == {"session": times, "flock": times, "fcntl": 3 * times}
+
+
+@pytest.mark.parametrize("number", ROUNDS)
+def test_round(cluster: Cluster, upload: str, number: int) -> None:
+    """In the first the master, which is the writer too, loses power. From round to round the hosts take turns."""
+    injected, storage = [], Storage(cluster)
+    wait_until_whole(cluster)
+    with People(cluster, upload) as people:
+        for place, name in enumerate(FAULTS):
+            injected.append(inject(people, name, cluster.web[(number + place) % len(cluster.web)]))
+    results = [result() for result in injected]
+    for one in results:
+        SEEN.setdefault(one.name, []).append(one)
+        tell("\n".join([f"round {number}, {one}", *one.unexcused()]))
+    storage.wait_until_whole()
+    losses = people.losses({host: storage.digests(host, UPLOADS) for host in storage.hosts})
+    confirmed = {kind: len(people.confirmed(kind)) for kind in ("post", "upload", "session", "flock")}
+    tell(f"round {number}, confirmed: {confirmed}; lost: {losses or 'nothing'}")
+    assert losses == []
+    assert [words for one in results for words in one.unexcused()] + people.failed(people.judged_until) == []
+
+
+def test_hosts_fit_into_two_gibibytes(cluster: Cluster) -> None:
+    for host in cluster.web:
+        limit, peak, *events = cluster.run(
+            host, "cd /sys/fs/cgroup; cat memory.max memory.peak memory.events"
+        ).splitlines()
+        tell(f"{host} used {int(peak) >> 20} MiB at most since its boot, with its caches")
+        assert int(limit) == 2 << 30
+        assert "oom_kill 0" in events

@@ -1,0 +1,91 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""The routine playbooks on hosts that do everything: they never take two at once."""
+
+from __future__ import annotations
+
+import json
+import re
+from pathlib import Path
+
+import pytest
+from lab import playbook
+from lab.cluster import Cluster
+from lab.faults.hosts import wait_until_whole
+from lab.measure.monitor import OPERATOR, Monitor, codes
+from lab.measure.people import People
+from lab.measure.storage import Storage
+
+pytestmark = pytest.mark.soak
+REBOOT = """
+- ansible.builtin.command: docker restart --time=60 {{ hostvars[inventory_hostname].ansible_host }}
+  delegate_to: localhost
+  vars: {ansible_connection: local, ansible_python_interpreter: "{{ ansible_playbook_python }}"}
+- ansible.builtin.wait_for_connection:
+- ansible.builtin.command: systemctl start nginx
+"""
+MONITORED = {
+    "ha_web_monitor": True,
+    "monitor_users": [{"name": OPERATOR[0], "role": "operator", "password": OPERATOR[1]}],
+}
+
+
+def run(cluster: Cluster, book: str, **variables: object) -> str:
+    return playbook.output(cluster.engine, cluster.inventory, f"lvs.ha_web.{book}", "-e", json.dumps(variables))
+
+
+def refused(cluster: Cluster, book: str, *arguments: str) -> str:
+    return " ".join(playbook.refused(cluster.engine, cluster.inventory, f"lvs.ha_web.{book}", *arguments).split())
+
+
+def test_second_run_changes_nothing(cluster: Cluster) -> None:
+    said = run(cluster, "site")
+    assert not any(playbook.recap(said).values())
+    assert "stand-in" not in said
+    assert "No finding." in run(cluster, "audit")
+
+
+def test_update_waits_for_the_other_hosts(cluster: Cluster) -> None:
+    assert "which hold data" in refused(cluster, "rolling_update", "-e", "batch=2")
+    cluster.run("host3", "systemctl stop ha-web-glusterfs-bricks")
+    assert "is offline" in refused(cluster, "rolling_update", "--limit=host1")
+    cluster.run("host3", "systemctl start ha-web-glusterfs-bricks")
+    Storage(cluster).wait_until_whole()
+    cluster.run("host3", "systemctl stop mariadb")
+    assert "has 2 of 3 votes" in refused(cluster, "rolling_update", "-e", "tier=directors", "--limit=host2")
+    cluster.run("host3", "systemctl start --no-block mariadb")
+    wait_until_whole(cluster)
+
+
+def test_rolling_update_reboots_all_hosts_without_a_failed_request(
+    cluster: Cluster, upload: str, tmp_path: Path
+) -> None:
+    (tmp_path / "reboot.yml").write_text(REBOOT)
+    with People(cluster, upload) as people:
+        run(cluster, "rolling_update", update_tasks=str(tmp_path / "reboot.yml"), update_roles=[])
+    print(f"{len(people.requests)} requests")
+    assert people.failed() == []
+    wait_until_whole(cluster)
+
+
+def test_rehearsal_takes_any_host(cluster: Cluster, upload: str, tmp_path: Path) -> None:
+    options = {"rehearse_confirm": True, "rehearse_rate": 10, "rehearse_out": str(tmp_path)}
+    said = run(cluster, "rehearse_failover", rehearse_node="host3", rehearse_path="/license.txt", **options)
+    print(re.findall(r"(?m)^ +((?:outage|bound|failed) .*)", said))
+    assert "of tolerance: held" in said
+    wait_until_whole(cluster)
+
+
+def test_monitor_says_when_the_next_loss_is_one_too_many(cluster: Cluster) -> None:
+    run(cluster, "site", **MONITORED)
+    monitor = Monitor(cluster, OPERATOR)
+    assert monitor.wait_until("no finding", lambda seen: not seen["findings"] and seen, 120)["single_points"] == []
+    cluster.shut_down("host3")
+    state = monitor.wait_until(
+        "the loss", lambda seen: {"storage_degraded", "database_degraded"} <= codes(seen) and seen, 60
+    )
+    assert [one["text"] for one in state["single_points"]] == [
+        f"{host} has no stand-in left as database, as replicated storage." for host in ("host1", "host2")
+    ]
+    cluster.power_on("host3")
+    monitor.wait_until("no finding", lambda seen: not seen["findings"], 400)
