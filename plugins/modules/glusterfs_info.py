@@ -55,10 +55,19 @@ problems:
   elements: str
 """
 
+from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs import health, layout, membership, state
+
+
+def _problems(module: AnsibleModule, volumes: dict[str, Any], watched: dict[str, Any]) -> Iterator[str]:
+    for name, volume in volumes.items():
+        pending = watched.get(name, {}).get("pending_files", 0)
+        if volume["started"]:
+            yield from health.problems(module.run_command, name, volume["bricks"], pending, module.params["without"])
 
 
 def main() -> None:
@@ -74,7 +83,7 @@ def main() -> None:
     module.run_command_environ_update = {"LC_ALL": "C"}
     folder, root, also = state.directory(), Path(module.params["root"]), module.params["also"]
     pool, programs = state.pool(folder), dict(state.brick_programs())
-    asked = [name for name, one in pool["volumes"].items() if one["started"] and "health" in also]
+    watched = state.watched()
     module.exit_json(
         changed=False,
         **pool,
@@ -84,8 +93,8 @@ def main() -> None:
         synchronous=state.is_synchronous(root),
         running=list(programs),
         outdated=any(program.endswith(" (deleted)") for program in programs.values()),
-        watched=state.watched(),
-        problems=[one for name in asked for one in health.problems(module.run_command, name, module.params["without"])],
+        watched=watched,
+        problems=list(_problems(module, pool["volumes"], watched)) if "health" in also else [],
         definitions=membership.definitions(folder) if "definitions" in also else {},
     )
 

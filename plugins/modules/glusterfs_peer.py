@@ -26,9 +26,9 @@ options:
     elements: str
     required: true
   definitions:
-    description: What M(lvs.ha_web.glusterfs_info) has returned on a host of the pool.
-    type: dict
-    default: {}
+    description: What M(lvs.ha_web.glusterfs_info) has returned on a host of the pool, as JSON.
+    type: str
+    default: ""
 attributes:
   check_mode:
     description: Reports a change, and makes none.
@@ -47,12 +47,23 @@ EXAMPLES = r"""
     peers: [192.0.2.12, 192.0.2.13]
 """
 
+import json
 import os
 import shutil
+import signal
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs import layout, membership
+
+
+def _write_volume_files(module: AnsibleModule) -> None:
+    """glusterd ends itself by SIGTERM when it has written them."""
+    code, _output, errors = module.run_command(["glusterd", "--xlator-option=*.upgrade=on", "--no-daemon"])
+    if abs(code) not in (0, signal.SIGTERM):
+        # So the next run begins anew.
+        Path(layout.WORKING_DIRECTORY, "glusterd.info").unlink()
+        module.fail_json(msg=f"glusterd cannot write the volume files. See /var/log/glusterfs/glusterd.log. {errors}")
 
 
 def main() -> None:
@@ -61,17 +72,17 @@ def main() -> None:
         {
             "address": {"type": "str", "required": True},
             "peers": {"type": "list", "elements": "str", "required": True},
-            "definitions": {"type": "dict", "default": {}, "no_log": True},
+            "definitions": {"type": "str", "default": "", "no_log": True},
         },
         supports_check_mode=True,
     )
     if not module.check_mode:
-        address, peers, definitions = (module.params[name] for name in ("address", "peers", "definitions"))
+        address, peers = module.params["address"], module.params["peers"]
+        definitions = json.loads(module.params["definitions"] or "{}")
         module.run_command(["systemctl", "stop", "glusterd"], check_rc=True)
         membership.write(Path(layout.WORKING_DIRECTORY), address, peers, definitions)
         if definitions:
-            # Writes the volume files, and ends.
-            module.run_command(["glusterd", "--xlator-option=*.upgrade=on", "--no-daemon"], check_rc=True)
+            _write_volume_files(module)
         os.sync()
         shutil.rmtree(layout.SAVED_DIRECTORY, ignore_errors=True)
     module.exit_json(changed=True)

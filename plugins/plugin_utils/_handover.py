@@ -13,22 +13,23 @@ from ._role import Role, role_file
 from ._topology.model import endpoint, family
 
 
-def configure(role: Role, release: str = "") -> dict[str, Any]:
-    """Return, given the host's Debian release, what it needs to drain a director that serves and shuts down."""
-    if not release:
+def configure(role: Role) -> dict[str, Any]:
+    """Return what a director needs to drain one that serves and shuts down."""
+    if not role.node:
         return {"errors": ""}
     topology, node = role.topology, role.node
     serving, port = list(topology["handover"]["serving"]), topology["handover"]["port"]
     others = [one["address"] for one in topology["directors"] if one["name"] != role.host]
     sources = {family(one): one for one in reversed([node["address"], *node["addresses"]])}
-    php = role.other("php")["version"] or role_file("php", "vars/main")["__php_versions"].get(release)
+    own = role.variable("php_version")
+    php = [own] if own else role_file("php", "vars/main")["__php_versions"].values()
     return {
         "errors": "",
         # Only among several directors do heartbeats take it out of the table, however short its reboot is.
         "drains": bool(serving and others),
         "listen": endpoint(node["address"], port),
         "needed_units": [
-            f"php{php}-fpm.service",
+            *(f"php{version}-fpm.service" for version in php),
             *(f"ha-web-vip@{vip}.service" for vip in node["local_vips"]),
             *(mount["unit"] for mount in node["mounts"]),
         ],

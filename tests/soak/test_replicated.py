@@ -44,6 +44,8 @@ def has_three_equal_copies(site: EditedSite, **roots: str) -> None:
     first, *others = (now.digests(host, "shared", roots.get(host, BRICKS)) for host in now.hosts)
     assert "upload-1" in first
     assert others == [first] * 2
+    # Each replaced host would have to get all that visitors have ever left.
+    site.cluster.run("web1", f"rm -f {SHARE}/upload-??*")
 
 
 @contextmanager
@@ -302,8 +304,8 @@ def test_files_are_got_out_of_the_last_copy(site: EditedSite) -> None:
         "mount -t glusterfs localhost:/ha-web-shared /mnt &&"
         " tar -C /srv/ha-web/rescued/ha-web-shared --exclude='./.glusterfs*' -c . | tar -C /mnt -x && umount /mnt",
     )
-    has_three_equal_copies(site)
     assert storage(site).digests("store5", "shared") == before
+    has_three_equal_copies(site)
     with unnoticed(site):
         pass
 

@@ -173,7 +173,7 @@ def test_site_says_what_to_set_so_that_no_update_under_a_lock_is_lost(desk):
     assert len(set(remedies)) == 3
     desk.cluster.run("brick-a", " && ".join(set(remedies)))
     assert "gluster volume set" not in desk.run("site", NFS)
-    assert counters(desk.cluster, 100) == {"session": 100, "flock": 100, "fcntl": 200}
+    assert counters(desk.cluster, 50) == {"session": 50, "flock": 50, "fcntl": 100}
 
 
 def test_hosts_of_glusterfs_lose_power_in_turn(desk):

@@ -28,6 +28,12 @@ all:
     mariadb_settings: {innodb_buffer_pool_size: 512M, innodb_log_file_size: 8M}
     mariadb_galera_options: {gcache.size: 16M}
     mariadb_disk_reserve: 32
+    # Beside another engine this one may stand still for seconds, which must move no VIP and eject nobody.
+    ha_web_advert_interval: "{{ 0.1 if lab_soak else 1 }}"
+    ha_web_virtual_services:
+      - {name: web, check: {interval: "{{ 1 if lab_soak else 2 }}", timeout: "{{ 1 if lab_soak else 3 }}"}}
+    mariadb_suspect_timeout: "{{ 3 if lab_soak else 5 }}"
+    lab_soak: "{{ lookup('ansible.builtin.env', 'HA_WEB_SOAK') | length > 0 }}"
     lab_name: ha-web-three
     lab_subnet: 10.90.16.0/24
     lab_image: stack

@@ -20,7 +20,7 @@ def definitions(folder: Path) -> dict[str, str]:
     return {
         str(file.relative_to(folder)): file.read_text(encoding="latin-1")
         for file in files
-        if file.is_file() and file.suffix != ".vol"
+        if file.is_file() and file.suffix not in (".vol", ".tmp")
     }
 
 

@@ -35,6 +35,8 @@ def options(reserve: int, clients: Iterable[str]) -> dict[str, str]:
         "performance.stat-prefetch": "off",
         "performance.open-behind": "off",
         "performance.write-behind": "off",
+        # Or a writer waits for a second whenever another host has the file open.
+        "cluster.eager-lock": "off",
         "cluster.heal-timeout": "10",
         "storage.reserve": str(reserve),
     }

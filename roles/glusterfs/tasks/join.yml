@@ -15,8 +15,8 @@
       lvs.ha_web.glusterfs_peer:
         address: "{{ __glusterfs_address }}"
         peers: "{{ __glusterfs_plan.addresses | reject('eq', __glusterfs_address) }}"
-        definitions: "{{ hostvars[__glusterfs_plan.source]['__glusterfs_defined'].definitions
-          if __glusterfs_plan.source else {} }}"
+        definitions: "{{ hostvars[__glusterfs_plan.source]['__glusterfs_defined'].definitions | to_json
+          if __glusterfs_plan.source else omit }}"
 
     - name: Start GlusterFS
       lvs.ha_web.ensure:

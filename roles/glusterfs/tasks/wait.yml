@@ -2,17 +2,23 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # Waits until any one host may stop. The bricks of __glusterfs_without may be offline.
 ---
+- name: Note when the wait begins
+  ansible.builtin.set_fact:
+    __glusterfs_began: "{{ now().timestamp() }}"
+
 - name: Wait until all bricks are online and all files are healed
   lvs.ha_web.glusterfs_info:
     also: [health]
     without: "{{ __glusterfs_without | default([]) }}"
   register: __glusterfs_health
-  # A brick that does not come back within a minute or two is not worth the whole time.
-  until: >-
-    __glusterfs_health.problems | length == 0 or __glusterfs_health.watched.values() | map(attribute='unhealed') is any
-    or (__glusterfs_health.attempts | default(0) > 15 and __glusterfs_health.problems is not search('files to heal'))
-  retries: "{{ [glusterfs_heal_timeout | int // 5, 1] | max }}"
-  delay: 3
+  until: __glusterfs_health.problems | default([]) | length == 0 or stuck or waited > patience
+  retries: "{{ glusterfs_heal_timeout | int + 60 }}"
+  delay: 5
+  vars:
+    stuck: "{{ __glusterfs_health.watched.values() | map(attribute='unhealed') is any }}"
+    waited: "{{ now().timestamp() - __glusterfs_began }}"
+    # A brick that is not back within a minute is not worth the whole time.
+    patience: "{{ glusterfs_heal_timeout | int if __glusterfs_health.problems is search('files to heal') else 60 }}"
   # The next task says why.
   ignore_errors: true
   when: not ansible_check_mode

@@ -3,7 +3,7 @@
 ---
 __glusterfs_steps:
   install:
-    - apt: {name: [glusterfs-server, nftables, procps]}
+    - apt: {name: [glusterfs-server, glusterfs-client, nftables, procps]}
     - file: {path: "{item}", state: directory}
       each: [/usr/local/lib/ha-web, /etc/ha-web-glusterfs, /etc/systemd/system/glusterd.service.d]
     - copy: {src: watch.py, dest: "{{ __glusterfs_watcher }}", mode: "0755"}

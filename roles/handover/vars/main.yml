@@ -54,4 +54,4 @@ __handover_balanced_dscp: 61
 __handover_folder: /etc/ha-web
 __handover_program: /usr/local/lib/ha-web/handover
 __handover_shutdown: /usr/local/lib/ha-web/shutdown
-__handover_config: "{{ lookup('lvs.ha_web.role', 'handover', release=ansible_facts['distribution_major_version']) }}"
+__handover_config: "{{ lookup('lvs.ha_web.role', 'handover') }}"

@@ -6,7 +6,7 @@
     people.py use ADDRESS UPLOAD NAME    until SIGTERM; prints its pid, then a line for each request
     people.py count ADDRESS NAME TIMES   raises both counters of count.php so often, from six threads; prints the values
 
-The editor logs in once. Nobody waits for an answer before the next request.
+The editor logs in once. Requests do not wait for each other.
 """
 
 from __future__ import annotations
@@ -26,7 +26,9 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 
 SITE, USER, PASSWORD = "blog.example.test", "editor", "the lab's editor"
-PATIENCE_S = 40
+PATIENCE_S = 60
+# So many seconds' worth of requests may wait at once. More would bury a site whose hosts share one processor.
+WAITING_TICKS = 10 * 4
 PRINTING = threading.Lock()
 
 
@@ -134,8 +136,9 @@ def use(address: str, upload: str, name: str) -> None:
     }
     for tick in itertools.count():
         for place, (kind, (every, act)) in enumerate(acts.items()):
-            if (tick + 11 * place) % every == 0:
-                threading.Thread(target=record, args=(kind, act, tick)).start()
+            waiting = sum(one.name == kind for one in threading.enumerate())
+            if (tick + 11 * place) % every == 0 and waiting * every < WAITING_TICKS:
+                threading.Thread(target=record, args=(kind, act, tick), name=kind).start()
         if ended.wait(0.25):
             return
 

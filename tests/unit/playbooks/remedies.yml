@@ -10,7 +10,7 @@ groups of other names:
   - groups: "[lb]; lvs1; [backends]; web1"
     error: ["If lb has them, make it a child: [directors:children]", If backends has them]
   - groups: "[lb]; lvs1; [backends]; web1; [directors:children]; lb; [web:children]; backends"
-    summary: [lvs1 is the only director]
+    summary: [lvs1 has no stand-in as director]
 mail without web servers:
   - {groups: "[directors]; lvs1; [post]; post1", services: [{name: mx, ports: smtp}], error: [give mx real_servers]}
   - {services: [{name: mx, ports: [25, 465], real_servers: Post, check: smtp}], error: ["Did you mean post?"]}

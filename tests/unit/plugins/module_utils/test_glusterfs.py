@@ -9,50 +9,41 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs import healt
 from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs.layout import peer_id
 from ansible_collections.lvs.ha_web.plugins.module_utils._shares.mounts import is_same_share
 
+BRICKS = [f"10.0.0.{number}:/b" for number in (1, 2, 3)]
 WELL = "Status: Connected\nNumber of entries: 0"
 BEHIND = "/sessions/one \n<gfid:12> \nStatus: Connected\nNumber of entries: 2"
-OFFLINE = "Status: Transport endpoint is not connected\nNumber of entries: -"
+ONE = "Clients connected : 1\n10.0.0.2:49107      10456      8420      110000"
+BOTH = f"{ONE}\n10.0.0.9:49110      10260      8192      100000"
+OFFLINE = "Brick is offline"
 
 
-def heal_info(*bricks):
-    return "\n\n".join(f"Brick 10.0.0.{number}:/b\n{said}" for number, said in enumerate(bricks, start=1))
+def problems(clients=(BOTH,) * 3, healing=(WELL,) * 3, pending=0, without=(), code=0):
+    """The brick of a dead host is not listed."""
+
+    def run(command):
+        if "status" in command:
+            return 0, "\n------\n".join(f"Brick : {x}\n{said}" for x, said in zip(BRICKS, clients) if said), ""
+        return code, "\n\n".join(f"Brick {brick}\n{said}" for brick, said in zip(BRICKS, healing)), ""
+
+    return "; ".join(health.problems(run, "v", BRICKS, pending, without))
 
 
 @pytest.mark.parametrize(
-    ("bricks", "without", "problems"),
+    ("given", "words"),
     [
-        ((WELL, WELL, WELL), [], []),
-        ((WELL, BEHIND, WELL), ["10.0.0.1"], ["the brick 10.0.0.2:/b has files to heal: /sessions/one, <gfid:12>"]),
-        ((OFFLINE, BEHIND, BEHIND), [], ["the brick 10.0.0.1:/b is offline"]),
-        ((OFFLINE, BEHIND, BEHIND), ["10.0.0.1:/b"], []),
-        ((OFFLINE, BEHIND, OFFLINE), ["10.0.0.1"], ["the brick 10.0.0.3:/b is offline"]),
+        ({}, ""),
+        ({"healing": (WELL, BEHIND, WELL)}, "the brick 10.0.0.2:/b has files to heal: /sessions/one, <gfid:12>"),
+        ({"pending": 900}, "v has 900 files to heal"),
+        ({"code": 124}, "v has more files to heal than it can list in 30 s"),
+        ({"healing": ()}, "v does not tell its state (no answer in 30 s)"),
+        ({"clients": (OFFLINE, BOTH, BOTH)}, "the brick 10.0.0.1:/b is offline"),
+        ({"clients": (None, BOTH, BOTH), "pending": 900, "without": BRICKS[:1]}, ""),
+        ({"clients": (OFFLINE, BOTH, None), "without": ["10.0.0.1"]}, "the brick 10.0.0.3:/b is offline"),
+        ({"clients": (BOTH, BOTH, ONE)}, "10.0.0.9 has not connected to the brick 10.0.0.3:/b yet"),
     ],
 )
-def test_healing(bricks, without, problems):
-    assert list(health.of_heal_info(heal_info(*bricks), without)) == problems
-
-
-def test_no_answer_is_not_health():
-    assert health.problems(lambda _command: (0, "Volume heal failed.\n", ""), "v") == [
-        "v does not tell its state (Volume heal failed.)"
-    ]
-
-
-def test_client_that_has_not_found_a_brick_yet():
-    said = """
-Brick : 10.0.0.1:/b
-Brick is offline
-----------------------------------------------
-Brick : 10.0.0.2:/b
-Clients connected : 2
-10.0.0.2:49110                                          96424          110860          110000
-10.0.0.9:49110                                          10260            8192          100000
-----------------------------------------------
-Brick : 10.0.0.3:/b
-Clients connected : 1
-10.0.0.2:49107                                          10456            8420          110000
-"""
-    assert list(health.of_clients(said)) == ["10.0.0.9 has not connected to the brick 10.0.0.3:/b yet"]
+def test_health(given, words):
+    assert problems(**given) == words
 
 
 def test_newcomer_gets_peers_and_our_volumes(tmp_path):

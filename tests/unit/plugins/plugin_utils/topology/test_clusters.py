@@ -73,7 +73,7 @@ def test_routers_tell_clusters_apart_whose_services_have_marks():
     [{"php_sessions": {"store": "redis"}}, services(VIP, persistence_timeout=60), {"web": {"web1": WEB["web1"]}}],
 )
 def test_nothing_is_said_of_logins_that_last(kept):
-    assert len(clusters_of(short(**kept))[0].summary) == 1
+    assert "note:" not in " ".join(clusters_of(short(**kept))[0].summary)
 
 
 def beside_web(**keys):

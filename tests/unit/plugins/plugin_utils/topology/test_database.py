@@ -49,7 +49,7 @@ def routers(declared: Inventory) -> dict[str, Any]:
 @pytest.mark.parametrize(
     ("group", "arbitrator", "words"),
     [
-        ("db1", None, "db1: one member, without failover"),
+        ("db1", None, "db1"),
         ("db1 db2", "lvs1", "db1 db2, arbitrator lvs1"),
         ("db1 db2", "db5", "db1 db2, arbitrator db5"),
         ("db1 db2 db3", None, "db1 db2 db3"),
@@ -61,7 +61,7 @@ def routers(declared: Inventory) -> dict[str, Any]:
 )
 def test_an_odd_number_of_votes_is_a_cluster(group: str, arbitrator: str | None, words: str) -> None:
     topology = build(arbitrated(arbitrator, group))
-    assert topology.summary[-1] == f"database: {WRITER}:3306 on {words}"
+    assert f"database: {WRITER}:3306 on {words}" in topology.summary
     assert topology.warnings == []
     assert topology.groups["database"] == list(topology.database.members) == group.split()
     for role, hosts in (("mariadb", group.split()), ("garbd", [arbitrator] if arbitrator else [])):

@@ -36,7 +36,7 @@ def web1(share):
             GLUSTER,
             "192.0.2.41:/web/www",
             "glusterfs",
-            f"rw,attribute-timeout=0,entry-timeout=0,{DATA},backup-volfile-servers=b:c.example.com",
+            f"rw,attribute-timeout=0,entry-timeout=0,direct-io-mode=enable,{DATA},backup-volfile-servers=b:c.example.com",
             24007,
         ),
         (

@@ -130,7 +130,7 @@ def test_short_form_states_everything() -> None:
     }
     topology = build(short()).as_dict()
     tiers = [tier["name"] for tier in topology.pop("tiers")]
-    assert tiers == ["directors", "web", "servers", "routers", "arbitrator", "database", "storage", "monitor"]
+    assert " ".join(tiers) == "directors web servers routers arbitrator database storage replicated_storage monitor"
     assert topology == {
         "directors": [
             {
@@ -334,10 +334,13 @@ def test_short_form_states_everything() -> None:
             },
             "serving": [],
             "stand_ins": {},
+            "port": 8849,
         },
         "lvs_timeouts": {"tcp": 0, "tcpfin": 10, "udp": 0},
         "shares": [],
         "eaccelerator_peers": {},
+        "replicated_storage": {"hosts": {}, "volumes": []},
+        "single_points": {},
         "monitor": {
             "enabled": True,
             "hosts": ["lvs1", "lvs2"],
@@ -353,6 +356,7 @@ def test_short_form_states_everything() -> None:
             "all": ["lvs1", "lvs2", "web1", "web2"],
             "directors": ["lvs1", "lvs2"],
             "web": ["web1", "web2"],
+            "replicated_storage": [],
             **{name: [] for name in ("servers", "routers", "storage", "monitor", "retired", "outside")},
             **{name: [] for name in ("database", "arbitrator")},
         },
@@ -527,7 +531,8 @@ def test_every_working_cluster_is_consistent(declared: Inventory) -> None:
     for node in topology.nodes.values():
         assert node.address not in node.local_vips
     assert 0 < topology.bounds.failover_s < 1
-    assert sum(not line.startswith("note: ") for line in topology.summary) == len(topology.virtual_services)
+    remarks = ("note: ", "single point of failure: ")
+    assert sum(not line.startswith(remarks) for line in topology.summary) == len(topology.virtual_services)
 
 
 # Of every kind, so that what is declared is now and then nearly right.

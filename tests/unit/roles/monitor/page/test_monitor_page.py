@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from pathlib import Path
 from urllib.parse import quote
 
@@ -15,6 +16,7 @@ from unit.roles.monitor.page import monitor_states as states
 from unit.roles.monitor.page.looking import Look, go
 from unit.roles.monitor.page.monitor_server import Monitor
 from unit.roles.monitor.service import test_monitor_database as database
+from unit.roles.monitor.service import test_monitor_storage as storage
 from unit.roles.monitor.service.cluster import DEAD
 from unit.roles.monitor.service.test_monitor_state import told
 
@@ -113,6 +115,22 @@ def test_the_database_has_writer_votes_and_members(look: Look, monitor: Monitor,
     monitor.state = with_database(tmp_path, **dict.fromkeys(("db1", "db2", "db3", "db4"), database.STOPPED))
     expect(section.locator(".whole dd")).to_have_text(["192.0.2.110", "none", "0 of 5"])
     expect(page.locator("#verdict")).to_contain_text("The database has no writer")
+
+
+def test_replicated_storage_and_the_next_loss(look: Look, monitor: Monitor, tmp_path: Path) -> None:
+    cluster = replace(storage.replicated(tmp_path), single_points={"db1": "db1 has no stand-in as database."})
+    who = {"user": "admin", "role": "operator"}
+    monitor.state = storage.of(cluster) | who
+    page = look(width=1280)
+    expect(page.get_by_role("region", name="Single points of failure")).to_contain_text("db1 has no stand-in")
+
+    monitor.state = storage.of(cluster, store1=storage.replica(pending_files=70), store2=DEAD) | who
+    section = page.get_by_role("region", name="Replicated storage", exact=True)
+    expect(section.locator("header .badge")).to_have_text(["ok", "down", "ok"])
+    expect(section.locator("[data-key='store1']")).to_contain_text("Files to heal70")
+    expect(page.get_by_role("region", name="The next loss can be one too many").locator("li")).to_have_count(3)
+    assert [one for one in contrasts(page) if one[0] < 4.5] == []
+    page.screenshot(path=tmp_path / "storage.png", full_page=True)
 
 
 def test_an_old_writer_is_forgotten(look: Look, monitor: Monitor, tmp_path: Path) -> None:

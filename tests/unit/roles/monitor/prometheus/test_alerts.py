@@ -15,6 +15,7 @@ from ha_web_monitor.configuration import Configuration
 from ha_web_monitor.view import Scrapes
 from unit.roles.monitor.prometheus.test_prometheus import RULES, TESTS, run
 from unit.roles.monitor.service import test_monitor_database as database
+from unit.roles.monitor.service import test_monitor_storage as storage
 from unit.roles.monitor.service.cluster import NOW, VIP, configuration, well
 from unit.roles.monitor.service.test_monitor_state import FOUND
 
@@ -70,6 +71,12 @@ DATABASE_ALERTS = {
     "lag": [f"DatabaseLag warning {DB2}"],
     "old figures": [f"Stale warning {DB2} unit=ha-web-database-watcher"],
 }
+STORAGE_ALERTS = {
+    "a brick has ended": ["StorageDegraded warning"],
+    "two are gone": ["StorageNoQuorum critical", "NodeDown critical node=store1 job=node instance=192.0.2.31:9100"],
+    "a file": ["StorageUnhealed warning"],
+    "a disk fills": ["StorageFilling warning node=store3 job=node instance=192.0.2.33:9100"],
+}
 
 
 def sample(alert: str) -> dict[str, object]:
@@ -91,6 +98,12 @@ def test_what_fires_for_the_database(tmp_path: Path, name: str) -> None:
     fires(tmp_path, database.configured(tmp_path, *database.THREE), scrapes, DATABASE_ALERTS[name])
 
 
+@pytest.mark.parametrize("name", STORAGE_ALERTS)
+def test_what_fires_for_replicated_storage(tmp_path: Path, name: str) -> None:
+    hosts = dict.fromkeys(storage.HOSTS, storage.replica()) | storage.FOUND[name][0]
+    fires(tmp_path, storage.replicated(tmp_path), {**well(), **database.nodes(**hosts)}, STORAGE_ALERTS[name])
+
+
 def fires(tmp_path: Path, cluster: Configuration, scrapes: Scrapes, alerts: list[str]) -> None:
     lines = exposition(cluster, scrapes, NOW).decode().splitlines()
     series = [line.removesuffix(" 1.0") for line in lines if not line.startswith("#")]
@@ -110,6 +123,7 @@ def fires(tmp_path: Path, cluster: Configuration, scrapes: Scrapes, alerts: list
 
 def test_each_alert_is_seen_to_fire_and_is_in_the_manual() -> None:
     names = set(re.findall(r"alert: (\w+)", RULES.read_text()))
-    here = {f"HaWeb{one.split()[0]}" for alerts in (*ALERTS.values(), *DATABASE_ALERTS.values()) for one in alerts}
+    tables = (ALERTS, DATABASE_ALERTS, STORAGE_ALERTS)
+    here = {f"HaWeb{one.split()[0]}" for table in tables for alerts in table.values() for one in alerts}
     assert names == here | set(re.findall(r'alertname="(\w+)"', TESTS.read_text()))
     assert names == set(re.findall(r"HaWeb\w+", (RULES.parents[3] / "docs/monitor.md").read_text()))

@@ -26,11 +26,15 @@ def replica(age=1, more="", **changes):
     )
 
 
-@pytest.fixture(scope="module")
-def cluster(tmp_path_factory):
+def replicated(folder):
     known = build(short(hosts=HOSTS, groups={"replicated_storage": list(HOSTS)})).as_dict()
     made = _monitor.configuration(known, known["groups"], "lvs1", VALUES)
-    return configuration(tmp_path_factory.mktemp("three"), **{key: made[key] for key in ("tiers", "nodes", "volumes")})
+    return configuration(folder, **{key: made[key] for key in ("tiers", "nodes", "volumes")})
+
+
+@pytest.fixture(scope="module")
+def cluster(tmp_path_factory):
+    return replicated(tmp_path_factory.mktemp("three"))
 
 
 def of(cluster, **changes):
