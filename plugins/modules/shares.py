@@ -63,6 +63,12 @@ moving:
   returned: success
   type: list
   elements: str
+following:
+  description: The units of replicated shares of which only a host has changed. Their clients follow that by themselves.
+  returned: success
+  type: list
+  elements: str
+  version_added: 0.5.0
 """
 
 import time
@@ -160,6 +166,7 @@ def main() -> None:
     module.run_command_environ_update = {"LC_ALL": "C"}
     state, shares = module.params["state"], module.params["mounts"]
     moving, complete, errors = [], [], []
+    following = [mount["unit"] for mount in shares if mounts.only_a_host_differs(mount)]
     with ExitStack() as stack:
         for mount in shares if state == "tried" or not module.check_mode else ():
             try:
@@ -181,7 +188,7 @@ def main() -> None:
             mirror.finish(new)
     if errors:
         module.fail_json(msg=" ".join([*errors, "The mounts are unchanged."]))
-    module.exit_json(changed=state != "tried", moving=moving)
+    module.exit_json(changed=state != "tried", moving=moving, following=following)
 
 
 if __name__ == "__main__":

@@ -116,8 +116,7 @@ def test_shares_and_settings_change(site: EditedSite) -> None:
     ]
     site.cluster.run("web1", "echo kept >/srv/ha-web/media.v2/file")
     site.variables["ha_web_shares"] = [{"name": "shared", "mount_options": ["log-level=WARNING"]}]
-    with unnoticed(site):
-        site.run("site", NFS)
+    site.run("site", NFS)
     assert "--log-level=WARNING" in site.cluster.run("web2", "pgrep --list-full glusterfs")
     assert site.cluster.address("web1") not in site.cluster.run("store2", "gluster volume info ha-web-media_v2")
     for host in ("store2", "store3"):
@@ -147,8 +146,10 @@ def test_site_runs_while_a_host_is_down_and_changes_no_volume(site: EditedSite) 
 def test_dead_host_is_replaced_by_one_of_the_newer_release(site: EditedSite) -> None:
     site.move("spare", "store1")
     site.move(GROUP, "store4")
+    client = site.cluster.run("web1", "pgrep --exact glusterfs")
     with unnoticed(site):
         site.run("site", NFS)
+    assert site.cluster.run("web1", "pgrep --exact glusterfs") == client
     has_three_equal_copies(site)
     assert "No finding." in site.run("audit")
 

@@ -69,6 +69,13 @@ def is_same_share(source: str, mount: Mount) -> bool:
     return bool(source == mount["source"])
 
 
+def only_a_host_differs(mount: Mount) -> bool:
+    """Tell that of what is declared and what the unit says."""
+    before = deployed(mount)
+    same_options = before.get("options") == mount["options"]
+    return same_options and before["source"] != mount["source"] and is_same_share(before["source"], mount)
+
+
 def cache_remedies(run: Run, mount: Mount, folder: str) -> list[str]:
     """Return the commands that turn off those caches of a GlusterFS volume that ignore locks.
 
