@@ -40,7 +40,7 @@
           else 'batch ' ~ batch ~ ' is not a number of servers.' if size < 1
           else 'batch ' ~ size ~ ' would take all ' ~ smallest ~ ' servers of a service out at once. Make it smaller.'
           if wanted == 'web' and size >= smallest
-          else 'batch ' ~ size ~ ' could take ' ~ holders | join(' and ') ~ ' out at once, which hold data. Leave it out.'
+          else 'batch ' ~ size ~ ' could take two of ' ~ holders | join(', ') ~ ', which hold data. Remove it.'
           if wanted == 'web' and size > 1 and holders | length > 1
           else update_tasks ~ ' does not exist. Give the path of a file of tasks.'
           if update_tasks is defined and update_tasks | lvs.ha_web.controller_path is not exists else '' }}"

@@ -39,6 +39,7 @@ TOOLS: dict[str, tuple[str, ...]] = {
         *(f"roles/keepalived/files/{name}.py" for name in ("reset", "show", "vrrp_guard")),
         *(f"roles/exporter/files/{name}.py" for name in ("disks", "ipvs", "notify", "states", "textfile", "units")),
     ),
+    "mypy glusterfs": ("mypy", "roles/glusterfs/files/watch.py", "roles/handover/files/shutdown.py"),
     "mypy mariadb": ("mypy", *map(str, sorted(REPO.glob("roles/mariadb/files/*.py")))),
     "mypy tools": (
         *("mypy", "tests/docsite/build.py", "tests/docsite/check.py"),

@@ -15,5 +15,5 @@ minor_changes:
     8849, which a firewall of your own must allow between them.
 bugfixes:
   - >-
-    On GlusterFS, what was written under a lock could be lost, such as updates of PHP's sessions. Shares of that type are
-    now mounted with ``direct-io-mode=enable``, and ``site`` warns with the options that their volumes need.
+    On GlusterFS, what was written under a lock could be lost, such as updates of PHP's sessions. Shares of that type
+    are now mounted with ``direct-io-mode=enable``, and ``site`` warns with the options that their volumes need.

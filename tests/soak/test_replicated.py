@@ -209,7 +209,13 @@ def test_upgrade_of_the_packages_stops_no_brick_and_site_restarts_them_in_turn(s
 
 
 def test_any_host_is_rehearsed(site: EditedSite) -> None:
-    options = {"rehearse_confirm": True, "rehearse_rate": 10, "rehearse_out": str(site.inventory.parent / "reports")}
+    # All nodes work off their queues on one processor.
+    options = {
+        "rehearse_confirm": True,
+        "rehearse_rate": 10,
+        "rehearse_tolerance": 3,
+        "rehearse_out": str(site.inventory.parent / "reports"),
+    }
     for node, path in (("store2", "/file.php?n=1"), ("web2", "/static.txt")):
         said = site.run("rehearse_failover", rehearse_node=node, rehearse_path=path, **options)
         print(node, re.findall(r"(?m)^ +((?:outage|bound|failed) .*)", said))

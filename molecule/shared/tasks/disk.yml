@@ -31,6 +31,7 @@
   ansible.builtin.shell:
     cmd: >-
       mkdir --parents {{ disk_path }} &&
-      mkfs.ext4 -q -m 0 -b 4096 -I 512 -d {{ disk_path }} -E root_owner=$(id -u {{ disk_owner }}):$(id -g {{ disk_owner }})
+      mkfs.ext4 -q -m 0 -b 4096 -I 512 -d {{ disk_path }}
+      -E root_owner=$(id -u {{ disk_owner }}):$(id -g {{ disk_owner }})
       /{{ disk_unit }}.disk {{ disk_size }} && systemctl enable --now {{ disk_unit }}-disk
     creates: /{{ disk_unit }}.disk

@@ -39,4 +39,6 @@
         name: lvs.ha_web.glusterfs
         tasks_from: uninstall
         apply: {tags: [glusterfs, nfs]}
-      when: ha_web_topology.groups.web is subset(mounting) and replacing | rejectattr('__glusterfs_plan', 'defined') == []
+      when:
+        - ha_web_topology.groups.web is subset(mounting)
+        - replacing | rejectattr('__glusterfs_plan', 'defined') | length == 0

@@ -24,7 +24,7 @@ _MANUAL = "docs/storage.md"
 def options(reserve: int, clients: Iterable[str]) -> dict[str, str]:
     return {
         _CLIENTS: ",".join(sorted(clients)),
-        # Clients go on without a silent brick after 5 s, and bricks free a silent client's locks after 7 s.
+        # Clients go on without a silent brick after 5 to 10 s, and bricks free a silent client's locks after 7 s.
         "network.ping-timeout": "5",
         "server.tcp-user-timeout": "7",
         "server.keepalive-time": "2",

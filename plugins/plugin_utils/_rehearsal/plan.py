@@ -35,7 +35,8 @@ _DATABASE = (5.0, "the time in which the database goes on without a silent membe
 _OF_DATA = {
     "database": _DATABASE,
     "arbitrator": _DATABASE,
-    "replicated_storage": (10.0, "the time in which replicated storage goes on without a silent host"),
+    # Twice GlusterFS' ping time-out at worst, and the requests that have queued meanwhile.
+    "replicated_storage": (12.0, "the time in which replicated storage goes on without a silent host"),
 }
 
 
@@ -101,7 +102,7 @@ class Options(NamedTuple):
 
 
 class Director(NamedTuple):
-    """What is known of a director, or of the host to break: its own words, none where it is out of reach, and variables of the inventory."""
+    """Of a director, or of the host to break: its own words, none where it is out of reach, and its variables."""
 
     name: str
     words: str | None

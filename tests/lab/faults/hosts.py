@@ -32,7 +32,8 @@ class Result(NamedTuple):
     def __str__(self) -> str:
         return (
             f"{self.name} of {self.host}: {len(self.requests)} requests, {len(self.waits)} waited, at most"
-            f" {max(self.waits, default=0):.1f} s; {len(self.failed)} failed, the last sent after {self.last_failure_s:.1f} s"
+            f" {max(self.waits, default=0):.1f} s; {len(self.failed)} failed,"
+            f" the last sent after {self.last_failure_s:.1f} s"
         )
 
     @property

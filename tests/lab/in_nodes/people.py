@@ -55,7 +55,7 @@ class Browser:
             content = answer.read()
         finally:
             connection.close()
-        self._cookies.update(one.split(";")[0].split("=", 1) for one in answer.headers.get_all("Set-Cookie", []))
+        self._cookies.update(one.split(";")[0].partition("=")[::2] for one in answer.headers.get_all("Set-Cookie", []))
         if answer.status >= 400 or (answer.status >= 300 and not body):
             words = " ".join(re.sub(r"(?s)<style.*</style>|<.*?>", " ", content.decode(errors="replace")).split())
             raise RefusedError(f"{answer.status} of {answer.getheader('X-Served-By')}: {words[:160]}")

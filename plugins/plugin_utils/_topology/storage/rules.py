@@ -87,14 +87,15 @@ def shares_have_a_server(declared: Declaration) -> Iterator[Problem]:
             else "Put the storage host into the inventory group storage, or give each share the address of its server.",
         )
         return
+    storage = declared.groups["storage"]
     for share in _own(declared):
-        if share.server not in declared.groups["storage"]:
+        if share.server not in storage:
             yield Problem(
                 share.item,
                 f'server "{share.server}" is not in the group storage.',
                 "For replicated storage, leave server out."
                 if share.server in (REPLICATED, *declared.groups[REPLICATED])
-                else f"Use one of: {', '.join(declared.groups['storage'])}; or the address of a server of somebody else.",
+                else f"Use one of: {', '.join(storage)}; or the address of a server of somebody else.",
             )
 
 

@@ -69,8 +69,8 @@ def open_ports(found: dict[str, Openings], declared: Declaration) -> None:
                 found[client].add("storage", share.name, family(share.server), protocol, port, sources=share.external)
     hosts = replicas(declared)
     sources = [*hosts.values(), *(client for volume in volumes(declared) for client in volume.clients)]
-    for host, port in product(hosts, (str(MANAGEMENT_PORT), "-".join(map(str, BRICK_PORTS)))):
-        found[host].add("storage", REPLICATED, "ipv4", "tcp", port, sources=sources, destinations=[hosts[host]])
+    for host, ports in product(hosts, (str(MANAGEMENT_PORT), "-".join(map(str, BRICK_PORTS)))):
+        found[host].add("storage", REPLICATED, "ipv4", "tcp", ports, sources=sources, destinations=[hosts[host]])
 
 
 def derive(topology: Topology, declared: Declaration) -> None:

@@ -9,7 +9,7 @@ ha_web_applications:
     database: true
     sessions: true
     files:
-      count.php: "{{ lookup('ansible.builtin.file', [inventory_dir, '../../../tests/lab/in_nodes/count.php'] | path_join) }}"
+      count.php: "{{ lookup('ansible.builtin.file', inventory_dir ~ '/../../../tests/lab/in_nodes/count.php') }}"
       wp-config.php: |
         <?php
         define('DB_HOST', '${DB_HOST}');
