@@ -24,8 +24,13 @@ _MANUAL = "docs/storage.md"
 def options(reserve: int, clients: Iterable[str]) -> dict[str, str]:
     return {
         _CLIENTS: ",".join(sorted(clients)),
-        # Clients go on without a silent brick after 5 to 10 s, and bricks free a silent client's locks after 7 s.
-        "network.ping-timeout": "5",
+        # Clients go on without a silent host after 5 s. A kernel answers however busy its host is; a brick gets longer.
+        "client.tcp-user-timeout": "5",
+        "client.keepalive-time": "2",
+        "client.keepalive-interval": "1",
+        "client.keepalive-count": "3",
+        "network.ping-timeout": "10",
+        # Bricks free a silent client's locks after 7 s.
         "server.tcp-user-timeout": "7",
         "server.keepalive-time": "2",
         "server.keepalive-interval": "1",

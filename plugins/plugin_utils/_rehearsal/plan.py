@@ -35,8 +35,7 @@ _DATABASE = (5.0, "the time in which the database goes on without a silent membe
 _OF_DATA = {
     "database": _DATABASE,
     "arbitrator": _DATABASE,
-    # Twice GlusterFS' ping time-out at worst, and the requests that have queued meanwhile.
-    "replicated_storage": (12.0, "the time in which replicated storage goes on without a silent host"),
+    "replicated_storage": (10.0, "the time in which replicated storage goes on without a silent host"),
 }
 
 

@@ -204,7 +204,7 @@ def any_host(node: str, kill: str = "interface", **declared: Any) -> dict[str, A
 
 @pytest.mark.parametrize(
     ("node", "heir", "bound_s", "down_s"),
-    [("lvs1", "lvs2", 0.3258, 10), ("lvs2", "", 0, 10), ("web2", "", 3.2, 10), ("store2", "", 12, 17)],
+    [("lvs1", "lvs2", 0.3258, 10), ("lvs2", "", 0, 10), ("web2", "", 3.2, 10), ("store2", "", 10, 15)],
 )
 def test_any_host_has_the_bound_of_its_parts(node: str, heir: str, bound_s: float, down_s: float) -> None:
     plan = any_host(node, hosts=STORES, groups={"replicated_storage": list(STORES)})
