@@ -17,5 +17,4 @@ bugfixes:
   - >-
     On GlusterFS, what was written under a lock could be lost, such as updates of PHP's sessions. Shares of that type
     are now mounted with ``direct-io-mode=enable``, and ``site`` warns with the options that their volumes need.
-  - A monitor that was added to a running cluster did not know the state of the directors until a VIP moved.
   - A director that is also a real server could reset connections when it took the VIP before its nginx listened.

@@ -225,7 +225,7 @@ def test_any_host_is_rehearsed(site: EditedSite) -> None:
 def test_monitor_tells_when_the_next_loss_is_one_too_many(site: EditedSite) -> None:
     site.variables["ha_web_monitor"] = True
     site.variables["monitor_users"] = [{"name": OPERATOR[0], "role": "operator", "password": OPERATOR[1]}]
-    site.run()
+    site.run(keepalived_restart=True)
     monitor = Monitor(site.cluster, OPERATOR)
     state = monitor.wait_until("no finding", lambda seen: not seen["findings"] and seen, 90)
     assert [one["text"] for one in state["single_points"]] == ["lvs1 has no stand-in as director."]

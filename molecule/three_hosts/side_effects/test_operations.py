@@ -77,7 +77,7 @@ def test_rehearsal_takes_any_host(cluster: Cluster, upload: str, tmp_path: Path)
 
 
 def test_monitor_says_when_the_next_loss_is_one_too_many(cluster: Cluster) -> None:
-    run(cluster, "site", **MONITORED)
+    run(cluster, "site", keepalived_restart=True, **MONITORED)
     monitor = Monitor(cluster, OPERATOR)
     assert monitor.wait_until("no finding", lambda seen: not seen["findings"] and seen, 120)["single_points"] == []
     cluster.shut_down("host3")

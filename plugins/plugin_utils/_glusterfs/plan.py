@@ -205,8 +205,7 @@ class Plan:
     def _lost_copies(self) -> Iterator[Problem]:
         """One copy alone may be the one that was behind."""
         lost = {name: hosts for name in self._volumes if len(hosts := self._without_copy(name)) > 1}
-        if lost:
-            name, hosts = next(iter(lost.items()))
+        for name, hosts in list(lost.items())[:1]:
             yield Problem(
                 names(hosts),
                 f"have no copy of {name}, whose bricks are {names(self._volumes[name]['bricks'])}.",

@@ -38,7 +38,7 @@ def replicated_storage_has_three_hosts(declared: Declaration) -> Iterator[Proble
     if len(hosts) != COPIES and (hosts or any(share.replicated for share in declared.shares)):
         yield Problem(
             f"group {REPLICATED}",
-            f"has {names(hosts) or 'no host'}, and each file has three copies.",
+            f"has {names(hosts) if hosts else 'no host'}, and each file has three copies.",
             "Put exactly three hosts into it. They may be web servers; all others mount from them.",
         )
     for host in hosts:

@@ -4,11 +4,13 @@
 
 from __future__ import annotations
 
+from types import MappingProxyType
+
 import pytest
 from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs.layout import peer_id
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._glusterfs.plan import Plan, options
 
-HOSTS = {"a": "10.0.0.1", "b": "10.0.0.2", "c": "10.0.0.3"}
+HOSTS = MappingProxyType({"a": "10.0.0.1", "b": "10.0.0.2", "c": "10.0.0.3"})
 REPLACED = {"a": "10.0.0.1", "b": "10.0.0.2", "d": "10.0.0.4"}
 WEB = "10.0.0.9"
 SHARE = {"share": "shared", "clients": [WEB], "owner": "www-data", "group": "www-data", "mode": "0750"}
@@ -106,7 +108,7 @@ def test_interrupted_creation_is_finished():
 
 
 REFUSED = {
-    "two new hosts": (lambda: planned(b=BLANK, c=BLANK), "b, c: have no copy of ha-web-shared"),
+    "two new hosts": (lambda: planned(b=BLANK, c=BLANK), "b and c: have no copy of ha-web-shared"),
     "disks that are not mounted": (lambda: planned(**{x: member(x, bricks={}) for x in HOSTS}), "Mount a disk"),
     "a former host with its old copy": (
         lambda: planned(a=member("a", REPLACED, 5), b=member("b", REPLACED, 5)),

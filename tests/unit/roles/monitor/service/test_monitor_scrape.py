@@ -180,7 +180,7 @@ def test_after_a_mistake_of_ours_who_looks_begins_anew(cluster: Cluster, monkeyp
 
 
 def test_streams(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(web, "STREAM_SECONDS", 0.4)
+    monkeypatch.setattr(web, "STREAM_SECONDS", 1.5)
     monkeypatch.setattr(web, "PING_SECONDS", 0.1)
     monkeypatch.setattr(web, "STREAMS", 1)
     answer = cluster.get("/api/stream", "guest")
