@@ -23,10 +23,12 @@ def configure(role: Role, present: Sequence[str] = (), audited: State | None = N
     problems = Problems()
     _check_root(role, problems)
     reserve = problems.integer("glusterfs_disk_reserve", "", role["disk_reserve"], (1, 50), 5)
-    if problems.found:
-        return {"errors": report(problems.found, "the settings of replicated storage", "nothing was changed")}
     storage = role.topology.get("replicated_storage", {"hosts": {}, "volumes": []})
     hosts, shares = storage["hosts"], storage["volumes"]
+    if present and role.host not in hosts:
+        problems.add(role.host, "is not in the group replicated_storage.", "Apply this role to its hosts only.")
+    if problems.found:
+        return {"errors": report(problems.found, "the settings of replicated storage", "nothing was changed")}
     if present:
         states = {host: role.hostvars[host]["__glusterfs_state"] for host in hosts if host in present}
         return Plan(hosts, shares, reserve, states).result()

@@ -15,5 +15,6 @@
     that: not __glusterfs_plan.errors
     fail_msg: "{{ __glusterfs_plan.errors }}"
     quiet: true
-  when: inventory_hostname == ansible_play_batch | select('in', ha_web_topology.replicated_storage.hosts) | first
+  # Each cluster's errors once.
+  when: inventory_hostname not in (ansible_play_batch | select('in', ha_web_topology.replicated_storage.hosts))[1:]
   any_errors_fatal: true
