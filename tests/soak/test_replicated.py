@@ -262,12 +262,12 @@ open(f"{brick}/.glusterfs/indices/xattrop/{uuid.UUID(bytes=os.getxattr(f'{brick}
 """
     now = storage(site)
     for host in now.hosts:
-        cluster.run(host, "pkill -STOP --full glustershd/ || true")
+        cluster.run(host, "pkill -STOP --exact glusterfs")
     for host in now.hosts:
         brick = "/srv/disk/ha-web-shared" if host == "store4" else BRICK
         "".join(cluster.stream(host, ["python3", "-c", blame, brick, name, now.cluster.address(host)]))
     for host in now.hosts:
-        cluster.run(host, "pkill -CONT --full glustershd/ || true")
+        cluster.run(host, "pkill -CONT --exact glusterfs")
     state = monitor.wait_until("the file", lambda seen: "storage_unhealed" in codes(seen) and seen, 300)
     assert name in state["findings"][0]["text"]
     assert "has files that do not heal: /split" in site.refused("audit", f"--limit={GROUP}")
