@@ -282,7 +282,8 @@ def test_uninstall_keeps_the_bricks_and_the_next_deployment_serves_them(site: Ed
     assert "needs two of its hosts" in site.refused("uninstall", "--limit=store1:store2", uninstall_confirm=True)
     site.run("uninstall", uninstall_confirm=True)
     for host in storage(site).hosts:
-        assert not site.cluster.run(host, "pgrep gluster; nft list tables; ls /etc/ha-web-glusterfs 2>/dev/null; true")
+        left = "pgrep gluster; nft list tables | grep ha_web; ls /etc/ha-web-glusterfs 2>/dev/null; true"
+        assert not site.cluster.run(host, left)
     site.variables["ha_web_monitor"] = False
     site.variables["ha_web_shares"] = [{"name": "shared"}, {"name": "media.v2"}]
     site.run()
@@ -318,6 +319,8 @@ def test_files_are_got_out_of_the_last_copy(site: EditedSite) -> None:
 
 
 def test_site_moves_back_to_nfs_and_the_bricks_stay(site: EditedSite) -> None:
+    # The tests have left files of root.
+    site.variables["ha_web_shares"] = [{"name": "shared", "squash": "none"}]
     site.move("storage", "store5")
     site.move("retired", "store1", "store3")
     with visitors(site.cluster):

@@ -199,7 +199,7 @@ class Plan:
             if volumes := [name for name in state["volumes"] if not name.startswith(PREFIX)]:
                 remedy = "Use other hosts, or take these out of the group and mount the volume with type: glusterfs."
                 yield Problem(host, f"has the volume {names(volumes)}, which the collection has not made.", remedy)
-            elif state["peers"] and not state["volumes"] and state["uuid"] != peer_id(self._hosts[host]):
+            elif state["peers"] and not state["volumes"] and state["uuid"] not in ("", peer_id(self._hosts[host])):
                 yield Problem(host, f"is in a pool with {names(state['peers'])}.", "Detach it: gluster peer detach.")
 
     def _lost_copies(self) -> Iterator[Problem]:
