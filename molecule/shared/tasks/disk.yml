@@ -9,6 +9,7 @@
     install_recommends: false
 
 # A container has no udev, which would make the devices. What has reached the file outlasts the node, so needs no flush.
+# A node's other disk may have made a device already, or take the free one first.
 - name: Mount the disk at every boot
   ansible.builtin.copy:
     dest: /etc/systemd/system/{{ disk_unit }}-disk.service
