@@ -34,7 +34,7 @@ all:
       - {name: web, check: {interval: "{{ 1 if lab_soak else 2 }}", timeout: "{{ 1 if lab_soak else 3 }}"}}
     mariadb_suspect_timeout: "{{ 3 if lab_soak else 5 }}"
     lab_soak: "{{ lookup('ansible.builtin.env', 'HA_WEB_SOAK') | length > 0 }}"
-    lab_name: ha-web-three
+    lab_name: ha-web-three_hosts
     lab_subnet: 10.90.16.0/24
     lab_image: stack
     lab_memory: 2G
