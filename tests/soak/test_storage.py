@@ -209,6 +209,18 @@ def test_client_of_glusterfs_that_has_died_is_replaced(desk):
     wait_for("the share", lambda: desk.cluster.run("web2", f"ls {SHARE} 2>/dev/null; true"), 60, every=1)
 
 
+def test_glusterfs_is_mounted_while_its_first_server_is_silent(desk):
+    """As in a cloud, where nothing tells that a host is gone."""
+    cluster, neighbour = desk.cluster, f"{BRICKS['brick-a']} dev eth0"
+    cluster.run("web2", f"systemctl stop ha-web-storage {SHARE} {UPLOADS['mount']}")
+    cluster.run("web2", f"ip neighbour replace {neighbour} lladdr 02:00:00:00:00:99")
+    try:
+        assert "goes on without storage" not in desk.run("site", NFS)
+        assert "sessions" in cluster.run("web2", f"ls {SHARE}")
+    finally:
+        cluster.run("web2", f"ip neighbour delete {neighbour}")
+
+
 def test_web_server_boots_without_glusterfs(desk):
     cluster = desk.cluster
     for node in (*BRICKS, "web2"):

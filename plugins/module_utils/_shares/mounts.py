@@ -23,7 +23,8 @@ Run = Callable[[list[str]], tuple[int, str, str]]
 
 UNITS = Path("/etc/systemd/system")
 _CONNECT_S = 5
-_MOUNT_S = 40
+# GlusterFS asks the second server when the first has been silent for 45 s.
+_MOUNT_S = 75
 _MNT_DETACH, _MS_BIND = 2, 4096
 # Parts of GlusterFS' client, and the options that turn them off.
 _CACHES = {

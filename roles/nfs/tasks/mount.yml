@@ -76,10 +76,15 @@
           - systemd_service: {name: ha-web-storage, state: restarted}
 
 # A server that is down is no reason to leave a web server as it is.
-- name: Read the storage watcher's status
+- name: Wait until the shares are mounted
   ansible.builtin.command:
     argv: [systemctl, show, --property=StatusText, --value, ha-web-storage]
   register: __nfs_status
+  # Only GlusterFS can take longer than the watcher's start.
+  until: ansible_check_mode or 'glusterfs' not in __nfs_client.types or __nfs_status.stdout == __nfs_all_there
+    or __nfs_status.attempts == 25
+  retries: 25
+  delay: 3
   changed_when: false
 
 - name: Report shares that are not mounted
