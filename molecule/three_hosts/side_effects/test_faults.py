@@ -62,9 +62,10 @@ def test_round(cluster: Cluster, upload: str, number: int) -> None:
         SEEN.setdefault(one.name, []).append(one)
         tell("\n".join([f"round {number}, {one}", *one.unexcused()]))
     storage.wait_until_whole()
-    losses = people.losses({host: storage.digests(host, UPLOADS) for host in storage.hosts})
+    emptied = [one.session_emptied_at for one in results if one.session_emptied_at]
+    losses = people.losses({host: storage.digests(host, UPLOADS) for host in storage.hosts}, emptied)
     confirmed = {kind: len(people.confirmed(kind)) for kind in ("post", "upload", "session", "flock")}
-    tell(f"round {number}, confirmed: {confirmed}; lost: {losses or 'nothing'}")
+    tell(f"round {number}, confirmed: {confirmed}; sessions emptied: {len(emptied)}; lost: {losses or 'nothing'}")
     assert losses == []
     assert [words for one in results for words in one.unexcused()] + people.failed(people.judged_until) == []
 

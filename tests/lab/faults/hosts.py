@@ -51,6 +51,16 @@ class Result(NamedTuple):
         """How long after the fault the last request was sent that failed."""
         return max([0.0, *(one.at - self.at for one in self.failed)])
 
+    @property
+    def session_emptied_at(self) -> float | None:
+        """PHP empties a session's file and then writes it, and the host may be lost in between.
+
+        The time is after the last answer of before, and before the host's lock is free.
+        """
+        interrupted = any(one.kind == "session" and one.at < self.at + 0.5 for one in self.failed)
+        anew = any((one.kind, one.result) == ("session", "1") for one in self.requests)
+        return self.at + 2 if interrupted and anew else None
+
     def unexcused(self) -> list[str]:
         """Return the failures that the fault does not explain."""
         return [

@@ -6,8 +6,9 @@ from __future__ import annotations
 
 import json
 import uuid
+from bisect import bisect
 from collections import Counter
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
 from ..cluster import Cluster
@@ -82,8 +83,13 @@ class People:
     def confirmed(self, kind: str) -> list[str]:
         return [one.result for one in list(self.requests) if one.kind == kind and not one.error]
 
-    def losses(self, copies: dict[str, dict[str, str]]) -> list[str]:
-        """Return what was confirmed and is gone. ``copies`` has, by host, the digests of its uploads by their paths."""
+    def losses(self, copies: dict[str, dict[str, str]], emptied: Sequence[float]) -> list[str]:
+        """Return what was confirmed and is gone.
+
+        Args:
+            copies: by host, the digests of its uploads by their paths.
+            emptied: the times from which the session counts anew.
+        """
         posts, database = set(self.confirmed("post")), Database(self.cluster)
         ask = f"SET wsrep_sync_wait = 1; SELECT post_title FROM blog.wp_posts WHERE post_title LIKE '{self._name}-%'"
         found = [
@@ -94,9 +100,11 @@ class People:
         for path, digest in map(str.split, self.confirmed("upload")):
             name = path.partition("/uploads/")[2]
             found += [f"{host} lacks the upload {name}" for host, own in copies.items() if own.get(name) != digest]
-        for kind in ("session", "flock"):
-            # A lost update, or a lost session, gives a number out again.
-            found += [
-                f"{kind} counted {one} twice" for one, times in Counter(self.confirmed(kind)).items() if times > 1
-            ]
+        # A lost update, or a lost session, gives a number out again.
+        numbers = Counter(
+            (one.kind, one.result, bisect(emptied, one.end) if one.kind == "session" else 0)
+            for one in self.requests
+            if one.kind in ("session", "flock") and not one.error
+        )
+        found += [f"{kind} counted {number} twice" for (kind, number, _life), times in numbers.items() if times > 1]
         return found + [f"logged out: {one}" for one in self.failed() if "rest_" in one.error]
