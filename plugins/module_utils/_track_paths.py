@@ -15,6 +15,8 @@ CONFIGURATION = "/etc/keepalived/keepalived.conf"  # lists the track files that 
 FOLDER = "/var/lib/ha-web/track"
 # 1 gives up all VIPs to directors that live, 0 takes part again.
 STANDBY = f"{FOLDER}/director/standby"
+# Holds 1, and exists only while a web server lacks storage that it needs.
+STORAGE_UNHEALTHY = "/run/ha-web/storage-unhealthy"
 MUTE_FOLDER = "/var/lib/ha-web/vrrp"
 
 _FILE_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._:-]*")

@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ..module_utils._track_paths import STORAGE_UNHEALTHY
 from ._role import Role
 
 _KEYS = "/etc/ha-web-storage"
@@ -35,6 +36,7 @@ def configure(
     mounts = role["mounts"] or []
     return {
         "errors": "",
+        "unhealthy_file": STORAGE_UNHEALTHY,
         **client(mounts),
         "former": former_exports(exported, role["exports"], role["root"]) if exported else [],
         "obsolete": obsolete_units(units, [one["unit"] for one in mounts], unmount_later),

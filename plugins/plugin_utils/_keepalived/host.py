@@ -8,7 +8,7 @@ import hashlib
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from ...module_utils._track_paths import mute_file
+from ...module_utils._track_paths import STORAGE_UNHEALTHY, mute_file
 
 Values = Mapping[str, Any]
 # What routers track, and the key of the topology that defines it.
@@ -26,6 +26,7 @@ def describe(topology: Values, host: str, preempt: bool) -> dict[str, Any]:
     preempting = [one for one in balancing if (preempt if one["preempt"] is None else one["preempt"])]
     servers = (server for service in topology["virtual_services"] for server in service["real_servers"])
     track_files = [topology["standby_file"], *dict.fromkeys(server["track_file"] for server in servers)]
+    replicated = director and any(one["replicated"] for one in topology["nodes"][host]["mounts"])
     return {
         "director": director,
         "director_routers": [_router(one) for one in balancing],
@@ -37,6 +38,7 @@ def describe(topology: Values, host: str, preempt: bool) -> dict[str, Any]:
         "preferred_vips": _vips(*(one for one in preempting if _by_priority(one)[0] == host)),
         "preempts": bool(preempting),
         "track_files": track_files if director else [],
+        "storage_file": STORAGE_UNHEALTHY if replicated else "",
     }
 
 

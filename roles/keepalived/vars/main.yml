@@ -31,11 +31,12 @@ __keepalived_steps:
       present: *director
     - template: {src: vrrp-guard.service.j2, dest: /etc/systemd/system/ha-web-vrrp-guard.service}
       present: *director
+    # keepalived tracks no file whose folder is missing at its start.
+    - template: {src: tmpfiles.conf.j2, dest: "{{ __keepalived_tmpfiles }}"}
+      present: *director
     # What the Graphic Monitor reads of keepalived.
     - group: {name: "{{ __keepalived_readers }}"}
       when: &monitored "{{ __keepalived_monitored }}"
-    - template: {src: tmpfiles.conf.j2, dest: "{{ __keepalived_tmpfiles }}"}
-      present: *monitored
     - copy: {src: show.py, dest: "{{ __keepalived_show }}", mode: "0755"}
       present: *monitored
     - template: {src: "shown.{item}.j2", dest: "/etc/systemd/system/ha-web-keepalived-shown.{item}"}

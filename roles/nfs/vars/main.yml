@@ -110,7 +110,7 @@ __nfs_clients: "{{ nfs_exports | map(attribute='clients') | flatten }}"
 __nfs_former: "{{ lookup('lvs.ha_web.role', 'nfs', exported=__nfs_host.exported).former }}"
 
 __nfs_programs: /usr/local/lib/ha-web
-__nfs_unhealthy: /run/ha-web/storage-unhealthy
+__nfs_unhealthy: "{{ __nfs_client.unhealthy_file }}"
 # For the node exporter, where there is the Graphic Monitor.
 __nfs_figures: /var/lib/prometheus/node-exporter/ha_web_storage.prom
 __nfs_shown: "{{ ha_web_topology.monitor.enabled | default(false) }}"
