@@ -61,6 +61,21 @@ def test_a_host_that_is_no_director_has_no_ipvs() -> None:
     assert not re.search("lvs_|virtual_server|checker|fifo|standby", render(build(EXAMPLES["own_hosts"]), "web1"))
 
 
+@pytest.mark.parametrize("grouped", [False, True])
+def test_director_without_its_replicated_storage_has_the_lowest_priority(grouped: bool) -> None:
+    three = {f"host{number}": f"192.0.2.{number}" for number in (1, 2, 3)}
+    declared = long(
+        service(name="web", ports=[80], router="one"),
+        service(name="other", address="192.0.2.101", ports=[80], router="two"),
+        directors=three,
+        web=three,
+        groups={"replicated_storage": [*three]},
+        ha_web_virtual_routers=[{"name": "one", "vrid": 1}, {"name": "two", "vrid": 2}],
+        ha_web_sync_groups=[{"name": "both", "routers": ["one", "two"]}] if grouped else [],
+    )
+    assert render(build(declared), "host1").count("/run/ha-web/storage-unhealthy weight -253") == (1 if grouped else 2)
+
+
 def test_directors_agree_only_on_their_own_routers() -> None:
     def settings(name: str) -> str:
         command = ["awk", "-f", str(ROLE / "files/said.awk"), str(FILES / f"{name}.conf")]
