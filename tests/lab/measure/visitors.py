@@ -74,4 +74,6 @@ def counters(cluster: Cluster, times: int) -> dict[str, int]:
     session, flock = (max(map(int, line.split())) for line in said.splitlines())
     with ThreadPoolExecutor() as pool:
         list(pool.map(lambda node: cluster.python(node, program, f"{SHARE}/fcntl-{name}", times), cluster.web))
-    return {"session": session, "flock": flock, "fcntl": int(cluster.run(cluster.web[0], f"cat {SHARE}/fcntl-{name}"))}
+    # The file is root's, and would stop a move to NFS.
+    fcntl = int(cluster.run(cluster.web[0], f"cat {SHARE}/fcntl-{name} && rm {SHARE}/fcntl-{name}"))
+    return {"session": session, "flock": flock, "fcntl": fcntl}
