@@ -21,6 +21,9 @@ all:
     ha_web_address: 10.90.16.{{ lab_number }}
     ha_web_vip: 10.90.16.100
     ha_web_database_vip: 10.90.16.110
+    ha_web_databases: [lab]
+    ha_web_database_users:
+      - {name: lab, password: "of the lab's rows", clients: [web]}
     ha_web_firewall: true
     keepalived_listen: 0
     ha_web_monitor: false

@@ -12,6 +12,7 @@ import pytest
 from lab import playbook
 from lab.cluster import Cluster
 from lab.faults.hosts import wait_until_whole
+from lab.measure.database import Database, Writes
 from lab.measure.monitor import OPERATOR, Monitor, codes
 from lab.measure.people import People
 from lab.measure.storage import Storage
@@ -55,6 +56,19 @@ def test_update_waits_for_the_other_hosts(cluster: Cluster) -> None:
     assert "has 2 of 3 votes" in refused(cluster, "rolling_update", "-e", "tier=directors", "--limit=host2")
     cluster.run("host3", "systemctl start --no-block mariadb")
     wait_until_whole(cluster)
+
+
+def test_writer_that_stops_fails_no_new_connection_of_its_own_host(cluster: Cluster) -> None:
+    """Those come from the VIP, which leaves while they wait."""
+    database = Database(cluster)
+    writer = database.wait_until_whole()
+    with Writes(database, writer, connect_timeout=20) as writes:
+        stopped = cluster.command_at(writer, "systemctl stop mariadb")
+        writes.wait_until_written(stopped, 30, without=writer)
+        failed = writes.wait_for_answers(60)
+    cluster.run(writer, "systemctl start --no-block mariadb")
+    wait_until_whole(cluster)
+    assert failed == []
 
 
 def test_rolling_update_reboots_all_hosts_without_a_failed_request(

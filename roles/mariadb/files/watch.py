@@ -125,10 +125,13 @@ class Watcher:
             print(f"<4>Cannot be the writer: {reason}." if reason else "<5>Can be the writer.", flush=True)
             self._reason = reason
 
-    def _let_clients_finish(self, connection: pymysql.Connection[Any]) -> None:
-        """New connections get no answer meanwhile. TCP repeats them, and finds the next writer."""
-        element = f"{{ {self._config['vip']} timeout {_FINISH_S + _RELEASE_S}s }}"
+    def _hold_new_connections(self, seconds: int) -> None:
+        """They get no answer. TCP repeats them, and finds the next writer."""
+        element = f"{{ {self._config['vip']} timeout {seconds}s }}"
         subprocess.run(["/usr/sbin/nft", "add", "element", "inet", "ha_web_database", "closing", element], check=False)
+
+    def _let_clients_finish(self, connection: pymysql.Connection[Any]) -> None:
+        self._hold_new_connections(_FINISH_S + _RELEASE_S)
         end = time.monotonic() + _FINISH_S
         while clients(connection) and time.monotonic() < end:
             time.sleep(_PAUSE_S / 10)
@@ -136,6 +139,8 @@ class Watcher:
 
     def _disconnect_clients(self, connection: pymysql.Connection[Any]) -> None:
         """Their open transactions and locks would stay until TCP gives up, and they would wait for their answers."""
+        # For a moment the VIP is a local address again, and this host's own clients would come here.
+        self._hold_new_connections(1)
         with connection.cursor() as cursor, usable_as_source(self._config["vip"]):
             for number in clients(connection):
                 # It may have ended, or be committing.

@@ -16,6 +16,8 @@ __mariadb_steps:
     - copy: {src: "{item}", dest: "{{ __mariadb_programs }}/{item}"}
       each: [member.py, probe.py, sst_filter.py, start.py, vip.py, watch.py]
       read_by: ha-web-database-watcher
+    # The writer's own clients connect from the VIP. When that leaves, those that still wait must take another address.
+    - sysctl: {sysctl_file: /etc/sysctl.d/60-ha-web-mariadb.conf, values: {net.ipv4.ip_dynaddr: 1}}
     - template: {src: tmpfiles.conf.j2, dest: "{{ __mariadb_tmpfiles }}"}
     - template: {src: members.cnf.j2, dest: /etc/mysql/mariadb.conf.d/70-ha-web-members.cnf}
     - template: {src: mariadb.service.conf.j2, dest: /etc/systemd/system/mariadb.service.d/ha-web.conf}

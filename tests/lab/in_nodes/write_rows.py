@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 """Writes numbered rows to the database, as a PHP site does and as a daemon does:
 
-    python3 write_rows.py ADDRESS USER PASSWORD NAME RATE SECONDS
+    python3 write_rows.py ADDRESS USER PASSWORD CONNECT_TIMEOUT NAME RATE SECONDS
 
 NAME-new connects for each row, without waiting for the one before; NAME-kept connects only after an error. None writes
 a row twice. Prints ``{"pid"}``, and then an object for each row: its ``server`` if acknowledged, else its ``error``.
@@ -28,9 +28,9 @@ _INSERT = "INSERT INTO lab.numbered (client, n, server) VALUES (%s, %s, @@wsrep_
 _KEEPALIVE_S = 3
 
 
-def _connect(address: str, user: str, password: str) -> Any:
+def _connect(address: str, user: str, password: str, timeout: str) -> Any:
     connection = pymysql.connect(user=user, password=password, autocommit=True, read_timeout=30, defer_connect=True)
-    line = socket.create_connection((address, 3306), 2)
+    line = socket.create_connection((address, 3306), float(timeout))
     line.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
     line.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPIDLE, _KEEPALIVE_S)
     line.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPINTVL, _KEEPALIVE_S)

@@ -81,12 +81,12 @@ class Database:
 class Writes:
     """Two clients write from a node for as long as the ``with`` block lasts."""
 
-    def __init__(self, database: Database, node: str = "") -> None:
+    def __init__(self, database: Database, node: str = "", connect_timeout: float = 2) -> None:
         self._database = database
         self._name = uuid.uuid4().hex[:12]
         self.rows: list[Row] = []
         database.sql(database.holders()[0], _TABLE)
-        arguments = (database.vip, *_LOGIN, self._name, _RATE, _LONGEST_S)
+        arguments = (database.vip, *_LOGIN, connect_timeout, self._name, _RATE, _LONGEST_S)
         cluster = database.cluster
         self._program = NodeProgram(cluster, node or cluster.client, IN_NODES / "write_rows.py", arguments, self._take)
 
@@ -117,6 +117,16 @@ class Writes:
         except LabError as error:
             last = "\n".join(map(str, self.rows[-6:]))
             raise LabError(f"{error}\n{last}\n{self._database.cluster.evidence(self._database.members)}") from error
+
+    def wait_for_answers(self, seconds: float) -> list[Row]:
+        """Wait until each new connection so far has come to its end; return those that have failed."""
+
+        def new() -> dict[int, Row]:
+            return {row.n: row for row in list(self.rows) if row.client.endswith("-new")}
+
+        numbers = range(max(new()))
+        wait_for("an answer on each connection", lambda: new().keys() >= set(numbers), seconds)
+        return [row for number, row in new().items() if number in numbers and row.error]
 
     def longest_gap(self, kind: str = "new") -> float:
         """Return the longest time without an acknowledged row, on ``new`` connections or on the ``kept`` one."""
