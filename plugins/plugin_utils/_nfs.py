@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ..module_utils._shares.mounts import GLUSTERFS_MOUNT_S
 from ..module_utils._track_paths import STORAGE_UNHEALTHY
 from ._role import Role
 
@@ -73,6 +74,7 @@ def _whole(mount: Mapping[str, Any]) -> dict[str, Any]:
         "distributed": not kind.startswith("nfs"),
         "servers": [mount["server"], *(mount.get("further_servers") or ())],
         "port": (said.get("port", "").isdigit() and int(said["port"])) or port,
+        "timeout_s": {"glusterfs": GLUSTERFS_MOUNT_S, "ceph": 25}.get(kind, 10),
         "key_file": key_file,
         "options": [*mount["options"], *added, "nofail", "_netdev"],
     }

@@ -22,9 +22,10 @@ Mount = Mapping[str, Any]
 Run = Callable[[list[str]], tuple[int, str, str]]
 
 UNITS = Path("/etc/systemd/system")
-_CONNECT_S = 5
 # GlusterFS asks the second server when the first has been silent for 45 s.
-_MOUNT_S = 75
+GLUSTERFS_MOUNT_S = 75
+_MOUNT_S = 40
+_CONNECT_S = 5
 _MNT_DETACH, _MS_BIND = 2, 4096
 # Parts of GlusterFS' client, and the options that turn them off.
 _CACHES = {
@@ -138,9 +139,10 @@ def _is_dead(folder: str) -> bool:
 def _mount(run: Run, mount: Mount, folder: str, log: Callable[[], str] = str) -> None:
     options = ",".join(one for one in mount["options"] if one != "nofail")
     command = ["mount", "-t", mount["type"], "-o", options, mount["source"], folder]
-    code, output, errors = run(["timeout", "--kill-after=1", str(_MOUNT_S), *command])
+    seconds = GLUSTERFS_MOUNT_S if mount["type"] == "glusterfs" else _MOUNT_S
+    code, output, errors = run(["timeout", "--kill-after=1", str(seconds), *command])
     if code or _is_dead(folder) or not is_mounted(folder):
-        raise ShareError(f"{mount['source']} cannot be mounted: {_why(errors + output, log())}")
+        raise ShareError(f"{mount['source']} cannot be mounted: {_why(errors + output, log(), seconds)}")
 
 
 @contextmanager
@@ -158,13 +160,13 @@ def aside(run: Run, mount: Mount, secret: str = "") -> Iterator[str]:
             yield folder
 
 
-def _why(said: str, log: str) -> str:
+def _why(said: str, log: str, seconds: int) -> str:
     """Return reason and remedy for a mount that has failed."""
     errors = "\n".join([said, *re.findall(r"\] E \[.*", log)])
     for pattern, reason, remedy in _REASONS:
         if found := re.search(pattern, errors):
             return f"{reason} ({found[0]}). {remedy}"
-    words = " ".join(errors.split())[:600].rstrip(".") or f"no answer in {_MOUNT_S} s"
+    words = " ".join(errors.split())[:600].rstrip(".") or f"no answer in {seconds} s"
     return f"{words}. Check the server and mount_options."
 
 
