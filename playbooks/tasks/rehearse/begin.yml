@@ -14,7 +14,7 @@
   loop: "{{ __rehearse_plan.hosts + [__rehearse_plan.probe] }}"
   register: __rehearse_clocks
 
-# It tells to the microsecond when the VIP came and went, and ends by itself.
+# It tells to the microsecond when the VIP came and went, and ends by itself. A real server's loopback does not count.
 - name: Watch the addresses of the hosts
   ansible.builtin.shell:
     cmd: |
@@ -28,7 +28,7 @@
       mkdir -m 0700 {{ __rehearse_folder }}
       systemd-run --quiet --collect --unit={{ __rehearse_watch }} --setenv=TZ=UTC \
         --property=RuntimeMaxSec={{ __rehearse_plan.life_s }} \
-        sh -c 'exec ip -ts -o monitor address >{{ __rehearse_folder }}/watch'
+        sh -c 'ip -ts -o monitor address | grep --line-buffered --invert-match ": lo " >{{ __rehearse_folder }}/watch'
   delegate_to: "{{ item }}"
   loop: "{{ __rehearse_plan.hosts }}"
   changed_when: true

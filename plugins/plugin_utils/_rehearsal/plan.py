@@ -64,7 +64,8 @@ def read(text: str, vips: Sequence[str]) -> Reading:
         for link in json.loads(addresses)
         if link.get("addr_info")
     }
-    held = {address for found in interfaces.values() for address in found}
+    # A director that is also a real server always has the VIP on its loopback.
+    held = {address for name, found in interfaces.items() if name != "lo" for address in found}
     state = State(
         active.strip() == "active", [vip for vip in vips if vip in held], [line for line in rules.splitlines() if line]
     )

@@ -43,11 +43,17 @@ SKEW = {"client": Offset(0.5, 0.01), "lvs1": Offset(-2.0, 0.02), "lvs2": Offset(
 
 
 def words(
-    name: str, *vips: str, active: str = "active", container: str = "none", rules: str = RULES, device: str = "eth0"
+    name: str,
+    *vips: str,
+    active: str = "active",
+    container: str = "none",
+    rules: str = RULES,
+    device: str = "eth0",
+    loopback: str = "127.0.0.1",
 ) -> str:
     """What a director says of itself."""
     links = [
-        {"ifname": "lo", "addr_info": [{"family": "inet", "local": "127.0.0.1"}]},
+        {"ifname": "lo", "addr_info": [{"family": "inet", "local": loopback}]},
         {"ifname": "eth9", "addr_info": []},
         {"ifname": device, "addr_info": [{"local": one} for one in (DIRECTORS.get(name, "192.0.2.13"), *vips)]},
     ]

@@ -27,6 +27,12 @@ def test_holder_is_broken_and_the_next_must_take_over() -> None:
     assert 700 < plan["life_s"] < 3600
 
 
+def test_vip_on_the_loopback_of_a_director_that_serves_makes_no_holder() -> None:
+    said = [director("lvs1", words("lvs1", loopback=VIP)), director("lvs2", words("lvs2", VIP, loopback=VIP))]
+    plan = planned(said)
+    assert (plan["errors"], plan["director"], plan["states"]["lvs1"]["vips"]) == ([], "lvs2", [])
+
+
 def test_holder_may_be_another_than_the_preferred_one() -> None:
     plan = planned([director("lvs1", words("lvs1")), director("lvs2", words("lvs2", VIP))])
     assert (plan["director"], plan["heir"]) == ("lvs2", "lvs1")
