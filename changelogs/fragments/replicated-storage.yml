@@ -20,3 +20,4 @@ bugfixes:
   - A share on GlusterFS could not be mounted while its first server was silent.
   - Several slow mounts could keep the storage watcher from starting, which ended the run.
   - A director that is also a real server could reset connections when it took the VIP before its nginx listened.
+  - rehearse_failover - it refused directors that are also real servers.
