@@ -15,7 +15,7 @@
   register: __rehearse_clocks
 
 # It tells to the microsecond when the VIP came and went, and ends by itself. A real server's loopback does not count.
-- name: Watch the addresses of the hosts
+- name: Watch the addresses of the hosts  # noqa: risky-shell-pipe
   ansible.builtin.shell:
     cmd: |
       set -e
