@@ -29,6 +29,7 @@ _OWN_GLOBALS = (
         "vrrp_garp_master_refresh",
         "vrrp_garp_lower_prio_delay",
         "vrrp_garp_lower_prio_repeat",
+        "vrrp_higher_prio_send_advert",
     ),
     *("vrrp_priority", "checker_priority", "vrrp_no_swap", "checker_no_swap", "notification_email_from"),
 )

@@ -50,6 +50,12 @@ __handover_table: 214
 __handover_dscp: 62
 # The DSCP of packets that one director has balanced to another that is also a real server.
 __handover_balanced_dscp: 61
+# Seconds for which an empty pool lets clients wait, before it refuses them.
+__handover_refusal_delay: 5
+# The last match is the protocol of the packet that the message quotes.
+__handover_tcp_refusal:
+  ipv4: icmp type destination-unreachable icmp code port-unreachable @th,136,8 6
+  ipv6: icmpv6 type destination-unreachable icmpv6 code port-unreachable @th,112,8 6
 
 __handover_folder: /etc/ha-web
 __handover_program: /usr/local/lib/ha-web/handover

@@ -12,16 +12,11 @@ from typing import NamedTuple
 from .. import playbook
 from ..measure.database import JOIN_S, Database, Writes, writers
 from ..report import LabError, wait_for
+from .cut_off import CUT, MENDED
 
 RESUMES_S = 5.0
 MOVES_S = 1.0
 _DATA = "/var/lib/mysql"
-# Its cable stays plugged in, so the member learns nothing from its interface.
-CUT = (
-    "printf '%s\\n' 'qdisc add dev eth0 ingress' 'filter add dev eth0 ingress matchall action drop'"
-    " 'qdisc add dev eth0 root netem loss 100%' | tc -batch -"
-)
-MENDED = "tc qdisc del dev eth0 root; tc qdisc del dev eth0 ingress"
 _FILL = f"cd {_DATA}; fallocate -l 1G .full; dd if=/dev/zero of=.fuller bs=4k; true"
 
 

@@ -13,7 +13,7 @@ from ..measure.database import Database
 from ..measure.people import QUICK, People, Request
 from ..measure.storage import BRICKS, Storage
 from ..settings import IN_NODES
-from .database import CUT, MENDED
+from .cut_off import CUT, MENDED
 
 # From then on no request fails.
 RECOVERS_S = 10
