@@ -250,7 +250,7 @@ KINDS: list[tuple[str, Change, str]] = [
     (
         "edited",
         lambda c: line(c, "advert_int 0.1", "advert_int 0.2"),
-        f"lvs1  {CONFIGURATION}: line 56 is 'advert_int 0.2', declared is 'advert_int 0.1'",
+        f"lvs1  {CONFIGURATION}: line 58 is 'advert_int 0.2', declared is 'advert_int 0.1'",
     ),
     (
         "replaced",
