@@ -22,6 +22,7 @@ UPLOADS = "blog-wp-content-uploads"
 # The kinds of requests that come every two seconds, and all.
 QUICK = ("download", "session", "flock")
 _KINDS = (*QUICK, "page", "post", "upload")
+_LOGGED_OUT = ("RefusedError: 401", "RefusedError: 403")
 
 
 class Request(NamedTuple):
@@ -107,4 +108,4 @@ class People:
             if one.kind in ("session", "flock") and not one.error
         )
         found += [f"{kind} counted {number} twice" for (kind, number, _life), times in numbers.items() if times > 1]
-        return found + [f"logged out: {one}" for one in self.failed() if "rest_" in one.error]
+        return found + [f"logged out: {one}" for one in self.failed() if one.error.startswith(_LOGGED_OUT)]
