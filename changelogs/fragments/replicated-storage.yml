@@ -21,6 +21,6 @@ bugfixes:
   - Several slow mounts could keep the storage watcher from starting, which ended the run.
   - A director that is also a real server could reset connections when it took the VIP before its nginx listened.
   - >-
-    A director that had been cut off could refuse clients on its return. With direct routing and tunnels, a service
-    without a server now lets TCP clients wait for 5 s before it refuses them.
+    A director that had been cut off could refuse clients on its return. With several directors and direct routing or
+    tunnels, a service without a server now lets its first TCP clients wait for 5 s before it refuses them.
   - rehearse_failover - it refused directors that are also real servers.

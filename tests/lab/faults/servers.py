@@ -167,7 +167,7 @@ def all_down(cluster: Cluster, tell: Tell) -> Outcome:
 
     Claims: the sorry server answers within the bound, alone and without a failure, until so many
     servers are back that quorum and hysteresis are met; then it gets nothing more. In that moment
-    keepalived takes it out before it puts the servers in: what is sent just then may be refused, and
+    keepalived takes it out before it puts the servers in: what is sent just then may be late, and
     what it has under way be cut.
     """
     service = cluster.topology["virtual_services"][0]
