@@ -17,6 +17,9 @@ bugfixes:
   - >-
     On GlusterFS, what was written under a lock could be lost, such as updates of PHP's sessions. Shares of that type
     are now mounted with ``direct-io-mode=enable``, and ``site`` warns with the options that their volumes need.
+  - >-
+    On Debian 12, PHP's slow log deadlocked requests that waited over 5 s for a session on GlusterFS. Web servers with
+    such a share now have no slow log, unless a pool sets ``slow_log_timeout``.
   - A share on GlusterFS could not be mounted while its first server was silent.
   - Several slow mounts could keep the storage watcher from starting, which ended the run.
   - A director that is also a real server could reset connections when it took the VIP before its nginx listened.

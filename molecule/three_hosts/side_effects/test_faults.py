@@ -15,7 +15,7 @@ from lab.faults.hosts import FAULTS, Result, inject, wait_until_whole
 from lab.measure.people import UPLOADS, People
 from lab.measure.storage import Storage
 from lab.measure.visitors import counters
-from lab.settings import BUILD, SOAK
+from lab.settings import BUILD, IN_NODES, SOAK
 
 ROUNDS = [int(seed) for seed in os.environ.get("SEEDS", "").split()] or range(20 if SOAK else 1)
 # Molecule shows nothing until the tests have ended.
@@ -47,6 +47,12 @@ def tell(text: str) -> None:
 def test_counters_under_locks(cluster: Cluster) -> None:
     times = 300 if SOAK else 30
     assert counters(cluster, times) == {"session": times, "flock": times, "fcntl": 3 * times}
+
+
+def test_requests_that_wait_long_for_a_session_all_get_it(cluster: Cluster) -> None:
+    """Most wait for longer than the 5 s after which a slow log would signal them."""
+    values = cluster.python(cluster.client, IN_NODES / "people.py", "queue", cluster.vip, 12)
+    assert sorted(map(int, values.split())) == list(range(1, 14))
 
 
 @pytest.mark.parametrize("number", ROUNDS)

@@ -131,7 +131,9 @@ def read(values: Mapping[str, Any]) -> tuple[list[Pool], list[Problem]]:
     problems = Problems()
     sessions = _sessions(problems, values.get("sessions"))
     time = problems.integer("ha_web_request_time", "", values.get("request_time"), REQUEST_TIME, 60)
-    pools = _pools(problems, values.get("pools"), sessions, time)
+    # The slow log stops a worker by a signal. If that one waits for a lock, GlusterFS 10 deadlocks all who want it.
+    slow = 0 if values.get("mounts_glusterfs") or 0 < time <= 5 else 5
+    pools = _pools(problems, values.get("pools"), sessions, time, slow)
     _settings(problems, values.get("settings"), len({pool.user for pool in pools}) > 1)
     relay = values.get("mail_relay") or ""
     if relay and not _server(relay, 25):
@@ -210,7 +212,7 @@ def _settings(problems: Problems, value: Any, several_users: bool) -> None:
         )
 
 
-def _pools(problems: Problems, value: Any, sessions: Sessions, time: int) -> list[Pool]:
+def _pools(problems: Problems, value: Any, sessions: Sessions, time: int, slow: int) -> list[Pool]:
     if not value:
         problems.add(_POOLS, "no pools.", f"Write at least one: [{_POOL_EXAMPLE}].")
         return []
@@ -218,7 +220,7 @@ def _pools(problems: Problems, value: Any, sessions: Sessions, time: int) -> lis
     for name, entry in entries(problems, _POOLS, value, POOL_KEYS, _POOL_EXAMPLE):
         if name == "global":
             entry.problem("this name is reserved by php-fpm.", "Choose another.")
-        pool = _pool(entry, name, sessions, time)
+        pool = _pool(entry, name, sessions, time, slow)
         for other in pools:
             if name and name == other.name:
                 entry.problem("another pool has the same name.", "Give each a name of its own.")
@@ -230,7 +232,8 @@ def _pools(problems: Problems, value: Any, sessions: Sessions, time: int) -> lis
     return pools
 
 
-def _pool(entry: Entry, name: str, sessions: Sessions, time: int) -> Pool:
+def _pool(entry: Entry, name: str, sessions: Sessions, time: int, slow: int) -> Pool:
+    """``time`` and ``slow`` are the defaults of request_terminate_timeout and slow_log_timeout."""
     remedy = "Use small letters, digits, hyphens and underscores."
     user = entry.match("user", _USER, "the name of a user", remedy, WEB_USER)
     group = entry.match("group", _USER, "the name of a group", remedy, user)
@@ -246,7 +249,7 @@ def _pool(entry: Entry, name: str, sessions: Sessions, time: int) -> Pool:
     socket = _path(entry, "socket", SOCKET.format(name=name))
     children, manager = _manager(entry)
     terminate = entry.integer("request_terminate_timeout", REQUEST_TIME, time)
-    slow = entry.integer("slow_log_timeout", REQUEST_TIME, 5 if not time or time > 5 else 0)
+    slow = entry.integer("slow_log_timeout", REQUEST_TIME, slow)
     if 0 < terminate <= slow:
         entry.problem(
             f"slow_log_timeout {slow} is not below request_terminate_timeout {terminate}.",

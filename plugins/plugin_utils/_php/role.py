@@ -37,6 +37,9 @@ def configure(role: Role, version: str = "", available: Sequence[str] = ()) -> d
         "settings": values["settings"],
         "store": store,
         "uses_database": _uses_database(role),
+        "slow_logs_on_glusterfs": [
+            pool.name for pool in pools if values["mounts_glusterfs"] and "slowlog" in pool.directives
+        ],
         "pools": [asdict(pool) for pool in pools],
         "identities": [{key: getattr(pool, key) for key in _IDENTITY} for pool in pools],
         "has_secrets": "password" in sessions or any(key[:4] == "env[" for pool in pools for key in pool.directives),
@@ -73,7 +76,8 @@ def variables(role: Role) -> dict[str, Any]:
             **values["settings"],
         }
     extensions = derived.extensions(values["extensions"], role.applications)
-    return {**values, "extensions": extensions}
+    mounts_glusterfs = any(one["type"] == "glusterfs" for one in role.node.get("mounts", ()))
+    return {**values, "extensions": extensions, "mounts_glusterfs": mounts_glusterfs}
 
 
 def php_errors(

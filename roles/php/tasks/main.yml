@@ -4,6 +4,13 @@
 - name: Run PHP's preflight checks
   ansible.builtin.import_tasks: preflight.yml
 
+- name: Warn of slow logs that stall locks on GlusterFS
+  ansible.builtin.debug:
+    msg: >-
+      WARNING: with the GlusterFS of Debian 12, the slow log deadlocks requests that wait for a session or another
+      lock. Remove slow_log_timeout from these php_pools: {{ __php_config.slow_logs_on_glusterfs | join(', ') }}.
+  when: __php_config.slow_logs_on_glusterfs is truthy and ansible_facts['distribution_major_version'] == '12'
+
 - name: Install PHP-FPM, and create the users of the pools
   lvs.ha_web.ensure:
     role: "{{ __php_role | lvs.ha_web.footprint(__php_steps) }}"

@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // SPDX-FileCopyrightText: The lvs.ha_web authors
 // Adds 1 to a counter and prints it: ?in=session, or ?in=flock&name=WORD for a file on the share.
+// With &hold=SECONDS it keeps the session's lock for so long.
 header('Content-Type: text/plain');
 http_response_code(500);
 if ($_GET['in'] === 'session') {
     session_start() or exit('no session');
     $count = $_SESSION['count'] = ($_SESSION['count'] ?? 0) + 1;
+    sleep((int) ($_GET['hold'] ?? 0));
     error_clear_last();
     (session_write_close() && !error_get_last()) or exit('not written');
 } else {

@@ -5,6 +5,7 @@
     people.py install ADDRESS            makes the site, and prints the path of a first upload
     people.py use ADDRESS UPLOAD NAME    until SIGTERM; prints its pid, then a line for each request
     people.py count ADDRESS NAME TIMES   raises both counters of count.php so often, from six threads; prints the values
+    people.py queue ADDRESS TIMES        so many requests at once hold a session for 1 s each; prints the values
 
 The editor logs in once. Requests do not wait for each other.
 """
@@ -150,6 +151,12 @@ def count(address: str, name: str, times: str) -> None:
             print(visitor.count(query), *pool.map(visitor.count, [query] * (int(times) - 1)))
 
 
+def queue(address: str, times: str) -> None:
+    visitor = Browser(address, address)
+    with ThreadPoolExecutor(int(times)) as pool:
+        print(visitor.count("in=session"), *pool.map(visitor.count, ["in=session&hold=1"] * int(times)))
+
+
 if __name__ == "__main__":
-    acts: dict[str, Callable[..., None]] = {"install": install, "use": use, "count": count}
+    acts: dict[str, Callable[..., None]] = {"install": install, "use": use, "count": count, "queue": queue}
     acts[sys.argv[1]](*sys.argv[2:])

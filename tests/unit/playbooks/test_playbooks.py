@@ -122,7 +122,7 @@ SESSIONS = """
   gather_facts: false
   roles: [{role: lvs.ha_web.php, tags: never}]
   vars:
-    ha_web_topology: {shares: [], nodes: {web1: {mounts: [{path: /srv/ha-web/shared}]}}}
+    ha_web_topology: {shares: [], nodes: {web1: {mounts: [{path: /srv/ha-web/shared, type: nfs}]}}}
   tasks:
     - ansible.builtin.assert: {that: "php_sessions.store == lookup('lvs.ha_web.role', 'php').store == 'files'"}
       tags: sessions

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import pytest
 from ansible_collections.lvs.ha_web.plugins.plugin_utils import _eaccelerator
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._php.role import configure
 from unit.support.role_variables import role
@@ -41,6 +42,15 @@ def test_secrets_are_noticed_and_kept_out_of_identities() -> None:
     php = configure(role("php", php_pools=[{"name": "www", "env": {"KEY": "hidden"}}]))
     assert php["has_secrets"] and "hidden" not in str(php["identities"])
     assert not configure(role("php"))["has_secrets"]
+
+
+@pytest.mark.parametrize(("share", "default", "warned"), [("nfs", "5s", []), ("glusterfs", None, ["api"])])
+def test_on_glusterfs_only_a_pool_that_asks_has_a_slow_log(share, default, warned) -> None:
+    pools = [{"name": "www"}, {"name": "api", "slow_log_timeout": 9}]
+    topology = {"nodes": {"web1": {"mounts": [{"type": share}]}}}
+    php = configure(role("php", php_pools=pools, inventory_hostname="web1", ha_web_topology=topology))
+    assert [pool["directives"].get("request_slowlog_timeout") for pool in php["pools"]] == [default, "9s"]
+    assert php["slow_logs_on_glusterfs"] == warned
 
 
 def test_obsolete_variables_and_missing_packages_are_errors() -> None:
