@@ -14,7 +14,7 @@ from lab.commands.status import table
 from lab.faults.hosts import FAULTS, Result, inject, wait_until_whole
 from lab.measure.people import UPLOADS, People
 from lab.measure.storage import Storage
-from lab.measure.visitors import counters
+from lab.measure.visitors import SHARE, counters
 from lab.settings import BUILD, IN_NODES, SOAK
 
 ROUNDS = [int(seed) for seed in os.environ.get("SEEDS", "").split()] or range(20 if SOAK else 1)
@@ -53,6 +53,12 @@ def test_requests_that_wait_long_for_a_session_all_get_it(cluster: Cluster) -> N
     """Most wait for longer than the 5 s after which a slow log would signal them."""
     values = cluster.python(cluster.client, IN_NODES / "people.py", "queue", cluster.vip, 12)
     assert sorted(map(int, values.split())) == list(range(1, 14))
+
+
+def test_mounts_survive_a_whole_pool_that_is_killed_while_it_waits_for_a_lock(cluster: Cluster) -> None:
+    rounds = 10 if SOAK else 2
+    for host in cluster.web:
+        assert int(cluster.python(host, IN_NODES / "kill_lock_waiters.py", SHARE, 16, rounds)) == 16 * rounds
 
 
 @pytest.mark.parametrize("number", ROUNDS)

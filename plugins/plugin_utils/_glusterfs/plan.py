@@ -30,6 +30,8 @@ def options(reserve: int, clients: Iterable[str]) -> dict[str, str]:
         "client.keepalive-interval": "1",
         "client.keepalive-count": "3",
         "network.ping-timeout": "10",
+        # Each interrupted wait for a lock takes one until another has read the bricks' answer. This is the maximum.
+        "client.event-threads": "32",
         # Bricks free a silent client's locks after 7 s.
         "server.tcp-user-timeout": "7",
         "server.keepalive-time": "2",
