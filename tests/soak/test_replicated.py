@@ -88,6 +88,16 @@ def test_counters(site: EditedSite) -> None:
     assert counters(site.cluster, 300) == {"session": 300, "flock": 300, "fcntl": 600}
 
 
+def test_mount_that_hangs_is_replaced_once(site: EditedSite) -> None:
+    cluster = site.cluster
+    since = cluster.run("web2", "date +%s; pkill -STOP --exact glusterfs").strip()
+    journal = f"journalctl --identifier=watch-storage --output=cat --since=@{since}"
+    wait_for("a new mount", lambda: "All shares are there" in cluster.run("web2", journal), 180, every=1)
+    cluster.run("web2", "pkill -CONT --exact glusterfs")
+    assert counters(cluster, 50) == {"session": 50, "flock": 50, "fcntl": 100}
+    assert cluster.run("web2", journal).count("All shares are there") == 1
+
+
 def test_strangers_neither_mount_nor_list(site: EditedSite) -> None:
     """There is no firewall."""
     cluster, address = site.cluster, site.cluster.address("store1")
