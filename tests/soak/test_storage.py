@@ -35,7 +35,7 @@ ON_GLUSTER = ({**GLUSTER, "path": "/web/shared"}, {**GLUSTER, "path": "/web/uplo
 MOUNTS = "grep -E ' /srv/|ha-web-share' /proc/self/mountinfo; cat /etc/systemd/system/srv-*.mount"
 WWW = {"name": "www", **FILER, "path": "/www", "mount": "/srv/www"}
 NFS = "--tags=nfs"
-MOVE = ("--tags=nfs,firewall", "--limit=web:storage")
+MOVE = ("--tags=nfs,php,firewall", "--limit=web:storage")
 
 
 def declare(shared, uploads, *more, **variables):
