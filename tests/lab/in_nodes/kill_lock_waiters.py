@@ -17,7 +17,7 @@ from pathlib import Path
 
 def kill_waiters(path: str, count: int) -> int:
     command = ["bash", "-c", 'exec flock 3 3<"$0" &>/dev/null', path]
-    waiters = [subprocess.Popen(command) for _ in range(count)]
+    waiters = [subprocess.Popen(command) for _waiter in range(count)]
     for one in waiters:
         while one.poll() is None and "(flock) S" not in Path(f"/proc/{one.pid}/stat").read_text():
             time.sleep(0.05)
@@ -29,4 +29,4 @@ def kill_waiters(path: str, count: int) -> int:
 if __name__ == "__main__":
     with tempfile.NamedTemporaryFile(dir=sys.argv[1]) as file:
         fcntl.flock(file, fcntl.LOCK_EX)
-        print(sum(kill_waiters(file.name, int(sys.argv[2])) for _ in range(int(sys.argv[3]))))
+        print(sum(kill_waiters(file.name, int(sys.argv[2])) for _round in range(int(sys.argv[3]))))
