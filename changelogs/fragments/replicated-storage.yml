@@ -20,6 +20,9 @@ bugfixes:
   - >-
     On Debian 12, PHP's slow log deadlocked requests that waited over 5 s for a session on GlusterFS. Web servers with
     such a share now have no slow log, unless a pool sets ``slow_log_timeout``.
+  - >-
+    A GlusterFS mount can hang when processes that wait for a lock are killed. On volumes that you manage yourself, set
+    ``client.event-threads`` to 32.
   - A share on GlusterFS could not be mounted while its first server was silent.
   - Several slow mounts could keep the storage watcher from starting, which ended the run.
   - A director that is also a real server could reset connections when it took the VIP before its nginx listened.

@@ -30,7 +30,7 @@ def options(reserve: int, clients: Iterable[str]) -> dict[str, str]:
         "client.keepalive-interval": "1",
         "client.keepalive-count": "3",
         "network.ping-timeout": "10",
-        # Each interrupted wait for a lock takes one until another has read the bricks' answer. This is the maximum.
+        # An interrupted wait for a lock blocks a thread, and the mount hangs if none is left. 32 is the maximum.
         "client.event-threads": "32",
         # Bricks free a silent client's locks after 7 s.
         "server.tcp-user-timeout": "7",
