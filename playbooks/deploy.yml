@@ -13,32 +13,22 @@
 - name: Deploy releases
   hosts: "{{ ['web'] | select('in', groups) }}"
   gather_facts: false
+  vars_files: [vars/applications.yml]
   vars:
-    deploy_known: &known "{{ ha_web_applications | default([], true) | map(attribute='name') }}"
-    deploy_names: &names "{{ application | default(deploy_known) | string | regex_findall('[\\w.-]+') }}"
     deploy_back: "{{ back | default(false) | string | lower in ('true', 'yes') }}"
-    deploy_missing: "{{ ha_web_topology.groups.web | reject('in', ansible_play_hosts) | join(', ') }}"
   tasks:
     - name: Check the arguments
-      ansible.builtin.fail:
-        msg: "{{ refusals[0].words }} Nothing was changed."
-      run_once: true
-      when: refusals | length > 0
+      ansible.builtin.import_tasks: tasks/check_application_arguments.yml
       vars:
-        refusals: "{{ rules | selectattr('broken') }}"
         rules:
-          - broken: "{{ not deploy_known }}"
-            words: No application is declared. Write one in ha_web_applications, and run lvs.ha_web.site.
-          - broken: "{{ not deploy_names or deploy_names is not subset(deploy_known) }}"
-            words: "There is no application '{{ application | default('') }}'. Use: {{ deploy_known | join(', ') }}."
           - broken: "{{ not deploy_back and back | default(false) | string | lower not in ('false', 'no') }}"
             words: back is neither true nor false. Write -e back=true for the release before.
-          - broken: "{{ deploy_back and application is not defined and deploy_known | length > 1 }}"
-            words: "Say which of {{ deploy_known | join(', ') }} goes back: -e application=NAME."
+          - broken: "{{ deploy_back and application is not defined and __known | length > 1 }}"
+            words: "Say which of {{ __known | join(', ') }} goes back: -e application=NAME."
           - broken: "{{ return_timeout is defined and return_timeout | int(-1) < 0 }}"
             words: return_timeout is not a number of seconds. Write, for example, -e return_timeout=600.
-          - broken: "{{ deploy_missing }}"
-            words: The limit leaves out {{ deploy_missing }}, and all web servers switch together. Run it without.
+          - broken: "{{ __missing }}"
+            words: The limit leaves out {{ __missing }}, and all web servers switch together. Run it without.
 
     # Else Ansible would take a server with a full disk for one that is off.
     - name: Test the disk
@@ -63,7 +53,7 @@
             name: lvs.ha_web.application
           vars:
             application_release: "{{ deploy_back | ternary('former', 'new') }}"
-            application_names: "{{ deploy_names }}"
+            application_names: "{{ __chosen }}"
       always:
         - name: Release the claim
           ansible.builtin.import_tasks: tasks/release_claim.yml
@@ -78,15 +68,15 @@
 
     - name: Wait for servers that were lost during the release
       ansible.builtin.include_tasks: tasks/wait_for_lost_servers.yml
-      when: deploy_missing | length > 0 and return_timeout | default(300) | int > 0
+      when: __missing | length > 0 and return_timeout | default(300) | int > 0
 
     - name: List the servers that missed the release
       ansible.builtin.debug:
         msg: >-
-          NOT DONE: {{ deploy_missing }}. A server that missed a release stays out of the pool. When it is back, run
+          NOT DONE: {{ __missing }}. A server that missed a release stays out of the pool. When it is back, run
           lvs.ha_web.site --tags application.
       run_once: true
-      when: deploy_missing | length > 0 and 'ha_web_returned' not in groups
+      when: __missing | length > 0 and 'ha_web_returned' not in groups
 
     - name: Continue with the servers that have returned
       when: "'ha_web_returned' in groups"
@@ -102,8 +92,7 @@
 - name: Update the servers that have returned
   hosts: "{{ ['ha_web_returned'] | select('in', groups) }}"
   gather_facts: false
-  vars:
-    deploy_known: *known
+  vars_files: [vars/applications.yml]
   tasks:
     - name: Wait for the boot to finish
       ansible.builtin.command: timeout 300 systemctl is-system-running --wait
@@ -118,7 +107,7 @@
       ansible.builtin.include_role:
         name: lvs.ha_web.application
       vars:
-        application_names: *names
+        application_names: "{{ __chosen }}"
 
     - name: Enable the server
       ansible.builtin.include_tasks: tasks/enable.yml
@@ -126,3 +115,16 @@
 
     - name: Release the claim
       ansible.builtin.import_tasks: tasks/release_claim.yml
+
+- name: Verify the applications
+  hosts: "{{ ['web'] | select('in', groups) }}"
+  gather_facts: false
+  vars_files: [vars/applications.yml]
+  tasks:
+    - name: Check that each application answers
+      ansible.builtin.include_role:
+        name: lvs.ha_web.application
+        tasks_from: verify
+      vars:
+        application_names: "{{ __chosen }}"
+      when: not ansible_check_mode

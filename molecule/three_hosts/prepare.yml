@@ -7,9 +7,9 @@
   gather_facts: false
   strategy: ansible.builtin.linear
   tasks:
-    - name: Pack the WordPress of each Debian
+    - name: Pack the applications
       ansible.builtin.command:
-        argv: ["{{ ansible_playbook_python }}", -m, lab.tools.wordpress]
+        argv: ["{{ ansible_playbook_python }}", -m, lab.tools.applications]
       changed_when: true
 
 # On these a power loss takes what was not synced: tests/lab/faults/hosts.py.

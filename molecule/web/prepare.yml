@@ -10,9 +10,9 @@
     - name: Make certificates, by an authority of the lab's own
       ansible.builtin.import_tasks: tasks/certificates.yml
 
-    - name: Pack the WordPress of each Debian
+    - name: Pack the applications
       ansible.builtin.command:
-        argv: ["{{ ansible_playbook_python }}", -m, lab.tools.wordpress]
+        argv: ["{{ ansible_playbook_python }}", -m, lab.tools.applications]
       changed_when: true
 
 - name: The example application

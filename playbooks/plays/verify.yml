@@ -71,6 +71,18 @@
           | unique(attribute='cluster') if ha_web_topology.cluster else [ha_web_topology] }}"
       when: not ansible_check_mode and 'uninstall' not in ansible_run_tags
 
+- name: Verify the applications
+  hosts: "{{ ['web'] | select('in', groups) }}"
+  gather_facts: false
+  tags: &serving [application, keepalived, nginx, apache, php, eaccelerator, nfs, mariadb]
+  tasks:
+    - name: Check that each application answers
+      ansible.builtin.include_role:
+        name: lvs.ha_web.application
+        tasks_from: verify
+        apply: {tags: *serving}
+      when: ha_web_topology.applications | length > 0 and not ansible_check_mode and 'uninstall' not in ansible_run_tags
+
 - name: Summary
   hosts: all
   gather_facts: false

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import json
 import time
 from typing import Any
 
@@ -21,9 +20,6 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         super().run(tmp, task_vars)
         given, began = dict(self._task.args), time.time()
-        # A git address may hold a login, and no server reads a source.
-        applications = json.loads(str(given["applications"]))
-        given["applications"] = json.dumps({name: {**one, "source": ""} for name, one in applications.items()})
         host = self._task.delegate_to or (task_vars or {})["inventory_hostname"]
         try:
             result = self._step(given, task_vars)

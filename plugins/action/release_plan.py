@@ -19,7 +19,8 @@ from ansible.plugins.action import ActionBase
 from ..module_utils._application.model import Application, ReleaseError
 from ..plugin_utils._inventory import plain
 from ..plugin_utils._release.moves import moves
-from ..plugin_utils._release.plan import Seen, agreed, findings, plan
+from ..plugin_utils._release.plan import Seen, agreed, findings, plan, refuse_second_installation
+from ..plugin_utils._release.secret import former_names, with_secret
 
 
 class ActionModule(ActionBase):
@@ -48,11 +49,14 @@ def _plans(
 ) -> Iterator[dict[str, Any]]:
     wanted, copy = given["wanted"], given.get("copy")
     moving = {} if copy is False else moves(applications, {name: list(one.values()) for name, one in seen.items()})
+    former = former_names(applications, seen)
     for one in applications:
         # Ansible removes it when it ends.
         folder = Path(mkdtemp(dir=constants.DEFAULT_LOCAL_TMP))
         try:
             its = agreed(moving.get(one.name, []), wanted, copy, given.get("absent", []))
-            yield asdict(plan(one, wanted, seen[one.name], given["hosts"], folder, moves=its))
+            refuse_second_installation(one, seen[one.name], given.get("absent", []))
+            made = plan(one, wanted, seen[one.name], given["hosts"], folder, moves=its)
+            yield asdict(with_secret(made, one, seen, former.get(one.name, [])))
         except ReleaseError as error:
             raise ReleaseError(f"{one.name}: {error}") from None

@@ -44,3 +44,8 @@ def keepalived_weighs(service: Mapping[str, Any], server: Mapping[str, Any]) -> 
 def mute_file(router: str) -> str:
     """Of a virtual router with hosts of its own: unless it holds 0, this host is in the state FAULT."""
     return f"{MUTE_FOLDER}/{router}.muted"
+
+
+def share_away(mount_point: str) -> str:
+    """The file by which the storage watcher tells nginx that a share is not there."""
+    return f"/run/ha-web/away{mount_point.replace('/', '%')}"

@@ -21,15 +21,17 @@ options:
         runs the application's command, V(switch) schedules the switch, and V(finish) waits for it and cleans up.
       - Before the switch, V(abort) leaves all as it was.
       - V(fetch) brings the archive of a server that has it to the controller.
+      - V(secret) returns the application's secret, or a new one. Its task needs C(no_log).
       - Where folders move, V(begin) checks and records that, and V(copy) copies their files.
       - After a server's reload, V(settle) removes what is no longer declared. V(close) ends a run of all servers.
     type: str
-    choices: [look, fetch, begin, copy, prepare, hold, once, switch, finish, abort, settle, close]
+    choices: [look, fetch, secret, begin, copy, prepare, hold, once, switch, finish, abort, settle, close]
     required: true
   applications: {description: As JSON from P(lvs.ha_web.role#lookup)., type: str, required: true}
   declared: {description: The names of all declared applications., type: list, elements: str, default: []}
   plan: {description: From M(lvs.ha_web.release_plan)., type: dict}
   archive: {description: The release on the controller to send or fetch., type: str}
+  secret: {description: For a server that lacks the application's secret., type: str, default: ""}
   leads: {description: Whether this server fills new shared folders and runs the command., type: bool, default: false}
   moment: {description: C(at) is when to switch and C(lead) the longest wait. By default at once., type: dict}
 attributes:
@@ -56,6 +58,7 @@ EXAMPLES = r"""
 RETURN = r"""
 seen: {description: The live and the kept releases by application., returned: by the step look, type: dict}
 output: {description: The last lines of the command., returned: by the step once, type: str}
+secret: {description: The application's secret., returned: by the step secret, type: str}
 switched: {description: The time of the switch in seconds since the epoch., returned: by the step finish, type: float}
 """
 
@@ -67,6 +70,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lvs.ha_web.plugins.module_utils._application import secret
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import (
     HOMES,
     Application,
@@ -75,7 +79,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._application.model impo
 )
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.node import Node, undeclared
 
-OF_A_PLAN = ["fetch", "begin", "copy", "prepare", "hold", "once", "switch", "finish", "abort"]
+OF_A_PLAN = ["fetch", "secret", "begin", "copy", "prepare", "hold", "once", "switch", "finish", "abort"]
 STEPS = ["look", *OF_A_PLAN, "settle", "close"]
 
 
@@ -87,12 +91,14 @@ def take(node: Node, given: Mapping[str, Any]) -> dict[str, Any]:
     if step == "fetch":
         # Into the private folder of the user who has logged in.
         shutil.copyfile(plan["held"], given["archive"])
+    elif step == "secret":
+        return {"secret": secret.read(f"{HOMES}/{plan['secret_of']}") if plan["secret_of"] else secret.generate()}
     elif step == "begin":
         return {"changed": node.folders.begin([Move(**one) for one in plan["moves"]])}
     elif step == "copy":
         return {"changed": node.folders.copy() > 0}
     elif step == "prepare":
-        node.prepare(plan, given["archive"], given["leads"])
+        node.prepare(plan, given["archive"], given["leads"], given["secret"])
     elif step == "hold":
         node.hold(plan)
     elif step == "once":
@@ -133,6 +139,7 @@ def main() -> None:
             "declared": {"type": "list", "elements": "str", "default": []},
             "plan": {"type": "dict"},
             "archive": {"type": "str"},
+            "secret": {"type": "str", "default": "", "no_log": True},
             "leads": {"type": "bool", "default": False},
             "moment": {"type": "dict"},
         },

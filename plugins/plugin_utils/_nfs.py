@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ..module_utils._shares.mounts import GLUSTERFS_MOUNT_S
-from ..module_utils._track_paths import STORAGE_UNHEALTHY
+from ..module_utils._track_paths import STORAGE_UNHEALTHY, share_away
 from ._role import Role
 
 _KEYS = "/etc/ha-web-storage"
@@ -37,6 +37,7 @@ def configure(
     mounts = role["mounts"] or []
     return {
         "errors": "",
+        "away_files": share_away(""),
         "unhealthy_file": STORAGE_UNHEALTHY,
         **client(mounts),
         "former": former_exports(exported, role["exports"], role["root"]) if exported else [],

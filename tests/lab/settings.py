@@ -81,7 +81,7 @@ NODE_STACK = (
     "php-apcu",
     "php-redis",
     "php-memcached",
-    "php-mysql",
+    *("php-mysql", "php-curl", "php-gd", "php-imagick", "php-intl", "php-mbstring", "php-xml", "php-zip"),
     "redis-server",
     "memcached",
     "nfs-kernel-server",

@@ -18,7 +18,7 @@ from lab.measure.monitor import OPERATOR
 from lab.on_call import SHARED, SHOP, Desk
 from lab.report import wait_for
 from lab.settings import BUILD, REPO
-from lab.tools import wordpress
+from lab.tools import applications
 
 FOLDER = BUILD / "applications"
 NET = "10.89.14."
@@ -97,13 +97,13 @@ def test_wordpress_from_nothing(desk: Desk) -> None:
     def version() -> str:
         return str(re.findall(r'content="WordPress ([\d.]+)', cluster.run("db1", f"curl --silent {url}/hello/"))[0])
 
-    shutil.copy(wordpress.archive("bookworm"), FOLDER / "wordpress.tar.gz")
+    shutil.copy(applications.archive("wordpress", "bookworm"), FOLDER / "wordpress.tar.gz")
     desk.run("site", "--check", "--tags=application", "-e", json.dumps({"ha_web_applications": [blog()]}))
     typed(desk, FIRST)
     for act in (["install"], ["post", "Hello"], ["upload", "a.pdf", "1"]):
         cluster.python("db1", REPO / "molecule/web/files/editor.py", url, "of the editor", *act)
     old = version()
-    shutil.copy(wordpress.archive("trixie"), FOLDER / "wordpress.tar.gz")
+    shutil.copy(applications.archive("wordpress", "trixie"), FOLDER / "wordpress.tar.gz")
     forth, back = LATER.splitlines()
     # Also without Mitogen.
     typed(desk, forth, ANSIBLE_STRATEGY="linear")

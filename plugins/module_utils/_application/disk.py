@@ -22,14 +22,14 @@ _AT_FDCWD, _RENAME_EXCHANGE = -100, 2
 _CHUNK = 1 << 20
 
 
-def run(command: list[str], **how: Any) -> str:
+def run(command: list[str], lines: int = 10, **how: Any) -> str:
     """Return the last lines that a command has said; raise ReleaseError with them where it fails."""
     # Into a file: of a pipe, one would wait for all that the command has left running.
     with TemporaryFile(dir="/dev/shm") as said:
         how = {"stdin": subprocess.DEVNULL, **how}
         done = subprocess.run(command, stdout=said, stderr=said, check=False, **how)
-        said.seek(0)
-        words = "\n".join(said.read().decode(errors="replace").strip().splitlines()[-10:])
+        said.seek(max(0, said.seek(0, os.SEEK_END) - _CHUNK))
+        words = "\n".join(said.read().decode(errors="replace").strip().splitlines()[-lines:])
     if done.returncode:
         raise ReleaseError(f"{words or 'nothing'} (status {done.returncode})")
     return words

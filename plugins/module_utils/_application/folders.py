@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""The shared and local folders of an application on one web server, and the moves of their files."""
+"""The folders that an application writes to on one web server, and the moves of their files."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from .._shares.mounts import is_mounted
 from .._users import User, acting_as
 from . import writable
 from .disk import run
-from .model import Application, Move, ReleaseError
+from .model import SHARED_FILES, Application, Move, ReleaseError
 
 
 class Folders:
@@ -37,9 +37,9 @@ class Folders:
             raise ReleaseError(f"there is no user {name}. Run lvs.ha_web.site first.") from None
         return User(uid, gid, os.getgrouplist(name, gid))
 
-    def differences(self) -> list[str]:
-        """Return the local folders that are missing, or are not its PHP's."""
-        owners = {path: writable.owner(self._application.local_root, path) for path in self._application.local}
+    def differences(self, release: str) -> list[str]:
+        """Return the local and writable folders that are missing, or are not its PHP's."""
+        owners = {path: writable.owner(top, path) for path, top in self._on_this_server(release).items()}
         with suppress(ReleaseError):
             return [path for path, owner in owners.items() if not owner or owner[:2] != self.user()[:2]]
         return list(owners)
@@ -48,16 +48,16 @@ class Folders:
         """Return those that have files, or of which nobody can tell."""
         return [folder for folder in folders if self._may_have_files(folder)]
 
-    def create(self) -> None:
-        for path in self._application.local:
-            writable.create(self._application.local_root, path, self.user())
+    def create(self, release: str = "") -> None:
+        for path, top in self._on_this_server(release).items():
+            writable.create(top, path, self.user())
 
-    def hand_over(self) -> list[str]:
-        """Give local folders to today's PHP; return those that were another's."""
-        others = self.differences()
-        self.create()
+    def hand_over(self, release: str) -> list[str]:
+        """Give local and writable folders to today's PHP; return those that were another's."""
+        others = self.differences(release)
+        self.create(release)
         for path in others:
-            writable.hand_over(self._application.local_root, path, self.user())
+            writable.hand_over(self._on_this_server(release)[path], path, self.user())
         return others
 
     def require(self, folders: Iterable[str]) -> None:
@@ -72,9 +72,17 @@ class Folders:
                 words = f"{self._application.user} cannot read {folder}: {error.strerror}"
                 raise ReleaseError(f"{words}. Fix its storage, or the share's owner and mode.") from error
 
-    def seed(self, shipped: Path, path: str) -> None:
-        """Fill a folder that is new with what the release has there. No file is overwritten."""
-        folder = self._application.links[path]
+    def seed(self, release: str, with_shares: bool, shipped: Path, path: str) -> None:
+        """Fill a folder or a shared file that is new with what the release has there. No file is overwritten."""
+        application = self._application
+        if with_shares and path in application.shared_files:
+            self.require([application.mounts[SHARED_FILES]])
+            with acting_as(self.user()):
+                writable.copy_if_missing(shipped, Path(application.mounts[SHARED_FILES], path))
+        wanted = path in self._on_this_server(release) or (with_shares and path in application.mounts)
+        if not wanted or shipped.is_symlink() or not shipped.is_dir():
+            return
+        folder = application.links_in(release)[path]
         self.require([folder])
         moved = any(move.new == folder for move in self._pending())
         with acting_as(self.user()):
@@ -119,6 +127,12 @@ class Folders:
     def end_moves(self) -> None:
         self._record.unlink(missing_ok=True)
 
+    def _on_this_server(self, release: str) -> dict[str, str]:
+        """The local folders, and the writable ones of a release, each with the folder that it lies in."""
+        application = self._application
+        own = dict.fromkeys(application.writable, application.writable_root(release)) if release else {}
+        return {**dict.fromkeys(application.local, application.local_root), **own}
+
     def _pending(self) -> list[Move]:
         """Without those that the inventory has given up since."""
         with suppress(FileNotFoundError):
@@ -128,7 +142,7 @@ class Folders:
 
     def _is_attached(self, folder: str) -> bool:
         homes = os.path.dirname(self._application.home)
-        return os.path.relpath(folder, homes).split("/")[1:2] == ["local"] or is_mounted(folder)
+        return os.path.relpath(folder, homes).split("/")[1:2] in (["local"], ["releases"]) or is_mounted(folder)
 
     def _may_have_files(self, folder: str) -> bool:
         with suppress(OSError):

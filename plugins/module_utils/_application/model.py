@@ -4,12 +4,22 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from typing import Any
 
 HOMES = "/srv/applications"
 GATES = "/run/ha-web-gates"
 # In each release, with its real path. Apache reads it for each request to PHP.
 MARK = ".ha-web-release"
+# A link in each release. nginx keys cached pages by where it leads.
+PAGES = ".ha-web-pages"
+# A request with this cookie is not answered from the page cache.
+UNCACHED_COOKIE = "ha_web_uncached"
+# The shared folder that holds an application's shared_files.
+SHARED_FILES = "shared-files"
+PLACEHOLDER = re.compile(r"\$\{(\w+)\}")
 
 
 class ReleaseError(Exception):
@@ -31,6 +41,17 @@ class Application:
     shared: list[str] = field(default_factory=list)
     local: list[str] = field(default_factory=list)
     files: dict[str, str] = field(default_factory=dict, repr=False)
+    writable: list[str] = field(default_factory=list)
+    shared_files: list[str] = field(default_factory=list)
+    # The key links: by path, another path of the release.
+    symlinks: dict[str, str] = field(default_factory=dict)
+    # The names of those that it uses.
+    secrets: list[str] = field(default_factory=list)
+    install: str = ""
+    install_env: dict[str, str] = field(default_factory=dict, repr=False)
+    installer: str = ""
+    each: str = ""
+    not_undone: str = ""
     once: str = ""
     once_back: str = ""
     once_timeout: int = 600
@@ -41,6 +62,16 @@ class Application:
     # The name of its database, and of its user there.
     database: str = ""
     extensions: list[str] = field(default_factory=list)
+    # Its own, and that of its kind, which the cluster's overrides.
+    upload_size: str = ""
+    usual_upload_size: str = ""
+    url: str = ""
+    private: list[str] = field(default_factory=list)
+    access: list[dict[str, Any]] = field(default_factory=list, repr=False)
+    # How long a page is cached; empty for no cache.
+    cache: str = ""
+    login_cookies: list[str] = field(default_factory=list)
+    uncached: list[str] = field(default_factory=list)
     # Of its virtual host and its pool of PHP, and of the topology.
     user: str = ""
     group: str = ""
@@ -65,6 +96,38 @@ class Application:
     def links(self) -> dict[str, str]:
         """Where the folders are that outlive a release."""
         return {**{path: f"{self.local_root}/{path}" for path in self.local}, **self.mounts}
+
+    @property
+    def maintenance_page(self) -> str:
+        return f"{self.home}/maintenance.html"
+
+    @property
+    def paths(self) -> list[str]:
+        """All that the inventory puts into a release."""
+        return [*self.shared, *self.local, *self.writable, *self.shared_files, *self.symlinks, *self.files]
+
+    def links_in(self, release: str) -> dict[str, str]:
+        """Where all links of a release lead."""
+        inner = {**self.symlinks, **{path: f"{SHARED_FILES}/{path}" for path in self.shared_files}}
+        return {
+            **self.links,
+            **{path: f"{self.writable_root(release)}/{path}" for path in self.writable},
+            **{path: f"{self.folder(release)}/{target}" for path, target in inner.items()},
+        }
+
+    def filled(self, values: Mapping[str, str]) -> Application:
+        """Return it with ${NAME} replaced by these values, which need no quoting in any language."""
+
+        def fill(texts: Mapping[str, str]) -> dict[str, str]:
+            return {key: PLACEHOLDER.sub(lambda x: values.get(x[1], x[0]), text) for key, text in texts.items()}
+
+        return replace(self, files=fill(self.files), install_env={**values, **fill(self.install_env)})
+
+    def state(self, release: str) -> str:
+        return f"{self.folder(release)}.state"
+
+    def writable_root(self, release: str) -> str:
+        return f"{self.state(release)}/writable"
 
     def folder(self, release: str) -> str:
         return f"{self.home}/releases/{release}"

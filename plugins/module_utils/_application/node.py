@@ -7,28 +7,32 @@ releases/NAME               whole, or not there
 releases/NAME.tar.gz        for servers that lack it
 releases/NAME.json          written before the switch: its serial, and which releases were before it
 releases/NAME.overlay.json  what the inventory has put into it
+releases/NAME.state/        its writable folders, what the command each has seen, and the key of its cached pages
 local/                      what releases share on this server
 moves.json                  folders whose files are being copied to another place
+secret                      what its secrets are derived from
+installed                   the command install has succeeded here
+maintenance.html, .serial   the page that visitors get in its place, and when that was last switched
 claim                       the run that has begun last
 retired                     the inventory no longer declares the application
 """
 
 from __future__ import annotations
 
-import fcntl
 import json
 import os
-import pwd
 import re
 import shutil
 import time
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 from .._atomic_write import flush, replace
-from . import gate, php
+from . import gate, maintenance, page_cache, php, secret
+from .commands import Commands
 from .disk import remove, run
 from .folders import Folders
 from .model import MARK, Application, ReleaseError
@@ -37,9 +41,9 @@ from .overlay import Overlay
 Plan = Mapping[str, Any]
 _LATE_S = 30
 _OTHER_RUN = "another run is deploying this application. Let it finish, and try again in a minute."
-_BUSY = "the command once of an earlier run is still running. Try again when it has ended."
+_EACH = "the result of each"
 # The form of our names in the folder releases. A date fits it too: only the mark proves that a release is ours.
-_OURS = re.compile(r"[\w.-]+-[0-9a-f]{8}(\.json|\.overlay\.json|\.tar\.gz)?")
+_OURS = re.compile(r"[\w.-]+-[0-9a-f]{8}(\.json|\.overlay\.json|\.tar\.gz|\.state)?")
 
 
 class Node:
@@ -47,29 +51,35 @@ class Node:
 
     def __init__(self, application: Application) -> None:
         self.folders = Folders(application)
-        self._application = application
+        self._application = secret.filled(application)
         self._home = Path(application.home)
         self._claim = self._home / "claim"
         self._next = self._home / "next"
         self._retired = self._home / "retired"
         self._part = self._home / "releases/.part"
-        self._lock = Path(f"{application.gate}.lock")
+        self._installed = self._home / "installed"
+
+    @property
+    def _commands(self) -> Commands:
+        return Commands(self._application)
 
     def look(self) -> dict[str, Any]:
         """``refusal`` stands against any change, ``conflict`` against keeping the release that serves."""
-        release = self._serving()
+        release = self.serving()
         disk = next(one for one in (self._home, *self._home.parents) if one.exists())
         seen = {
             "release": release,
             **self._record(release),
             "has": [name for name in self._releases() if os.path.exists(self._application.archive(name))],
             "free": shutil.disk_usage(disk).free,
+            "installed": self._installed.exists(),
+            "maintenance": maintenance.read(self._application),
             **self.in_service(),
             **{"differs": [], "refusal": "", "conflict": ""},
         }
         try:
             self._refuse_others()
-            local = self.folders.differences() if os.path.isdir(self._application.local_root) else []
+            local = self.folders.differences(release)
         except ReleaseError as error:
             return {**seen, "refusal": str(error)}
         try:
@@ -79,14 +89,16 @@ class Node:
 
     def in_service(self) -> dict[str, Any]:
         """Return the links and the document root that visitors are served by, and which obsolete folders have files."""
-        if not self._serving() or self._retired.exists():
-            return {"links": {}, "public": None, "filled": [], "in_service": False}
-        overlay = Overlay(self._application, self._serving())
-        obsolete = [one for one in overlay.links().values() if one not in self._application.links.values()]
-        filled = self.folders.with_files(obsolete)
-        return {"links": overlay.links(), "public": overlay.public, "filled": filled, "in_service": True}
+        known = {"secret": secret.fingerprint(self._application.home)}
+        if not self.serving() or self._retired.exists():
+            return {**known, "links": {}, "public": None, "filled": [], "in_service": False}
+        overlay = Overlay(self._application, self.serving())
+        # What becomes writable is a cache, which nobody needs to copy.
+        lasting = [place for path, place in overlay.links().items() if path not in self._application.writable]
+        filled = self.folders.with_files(one for one in lasting if one not in self._application.links.values())
+        return {**known, "links": overlay.links(), "public": overlay.public, "filled": filled, "in_service": True}
 
-    def prepare(self, plan: Plan, archive: str, leads: bool) -> None:
+    def prepare(self, plan: Plan, archive: str, leads: bool, new_secret: str = "") -> None:
         """Unpack and warm a release beside the one that serves, or bring that one up to date.
 
         The server that ``leads`` fills shared folders that are new, and will run the command.
@@ -98,24 +110,29 @@ class Node:
         for path, mount in application.mounts.items():
             if not _is_there(mount):
                 raise ReleaseError(f"{path} needs the share {mount}, which is missing. Run lvs.ha_web.site first.")
-        if leads and plan["command"]:
+        if leads and (plan["command"] or plan["install"]):
             self.folders.require(application.mounts.values())
         self._part.parent.mkdir(parents=True, exist_ok=True)
         gate.reopen(application.gate)
         replace(str(self._claim), plan["run"])
+        secret.keep(application.home, new_secret)
+        if application.secrets and not secret.read(application.home):
+            raise ReleaseError("it has not received its secret. Run this again.")
+        application = self._application = secret.filled(application)
+        maintenance.follow(application, plan["maintenance"])
         if release in self._releases():
             Overlay(application, release).refuse_foreign()
         if archive:
             self._unpack(release, archive)
         # A server that catches up finds shared folders filled, and must not need its storage for that.
-        self._furnish(release, leads and (release != plan["former"] or release == self._serving()))
+        self._furnish(release, leads and (release != plan["former"] or release == self.serving()))
         run(["sync", "--file-system", application.home])
-        if release != self._serving():
+        if release != self.serving() and not plan["install"]:
             self._warm(release, plan["strict"])
 
     def hold(self, plan: Plan) -> None:
         """Write all that the switch needs, so that a disk that fills now stops nothing; then have requests wait."""
-        if not self._is_mine(plan) or self._record(self._serving())["serial"] not in plan["serials"]:
+        if not self._is_mine(plan) or self._record(self.serving())["serial"] not in plan["serials"]:
             raise ReleaseError(_OTHER_RUN)
         record = f"{self._application.folder(plan['release'])}.json"
         replace(record, json.dumps({key: plan[key] for key in ("serial", "before")}))
@@ -125,33 +142,14 @@ class Node:
             gate.close(self._application.gate)
 
     def once(self, plan: Plan) -> str:
-        """Run the application's command in the release that is about to serve, and return what it has said."""
-        application, key, user = self._application, plan["command"], self.folders.user()
+        """Run the one-time commands in the release that is about to serve, and return what the last has said."""
         if not self._is_mine(plan):
             raise ReleaseError(_OTHER_RUN)
-        self.folders.require(application.mounts.values())
-        # The first shell holds the lock as its input: also when the run dies, and not for what the command leaves.
-        command = ["sh", "-c", '"$@" </dev/null; exit', "-", "timeout", "--verbose", "--kill-after=5"]
-        known = {"PATH": "/usr/local/bin:/usr/bin:/bin", "LANG": "C.UTF-8", "HOME": pwd.getpwuid(user.uid).pw_dir}
-        self._lock.parent.mkdir(exist_ok=True)
-        self._lock.touch(0o600)
-        with self._lock.open() as lock:
-            fcntl.flock(lock, fcntl.LOCK_EX)
-            try:
-                return run(
-                    [*command, str(application.once_timeout), "sh", "-ec", getattr(application, key)],
-                    stdin=lock,
-                    start_new_session=True,
-                    cwd=application.folder(plan["release"]),
-                    env={**known, **php.environment(application, plan["release"])},
-                    user=user.uid,
-                    group=user.gid,
-                    extra_groups=user.groups if user.uid != os.getuid() else None,
-                )
-            except ReleaseError as error:
-                raise ReleaseError(
-                    f"the command {key} has failed. What it has done to the database is not undone. Output: {error}"
-                ) from error
+        self.folders.require(self._application.mounts.values())
+        if plan["install"]:
+            self._commands.hook("install", plan["release"])
+            replace(str(self._installed), "")
+        return self._commands.hook(plan["command"], plan["release"]) if plan["command"] else ""
 
     def switch(self, plan: Plan, delay: float) -> None:
         """Have it happen later, so that all servers can be told first, however few are asked at a time."""
@@ -165,32 +163,37 @@ class Node:
         while self._next.is_symlink() and time.monotonic() < end:
             time.sleep(0.05)
         gate.reopen(self._application.gate)
-        if self._serving() != plan["release"]:
+        if self.serving() != plan["release"]:
             raise ReleaseError(f"{self._application.current} could not be replaced. Check the disk.")
         flush(self._application.home)
+        switched = os.lstat(self._application.current).st_ctime
+        if php.is_running() and self._releases()[1:]:
+            # Else a script that is included by way of the link could be cached from the old release again.
+            time.sleep(min(max(switched + php.LINKS_REMEMBERED_S - time.time(), 0), php.LINKS_REMEMBERED_S))
         # Requests may still be at work in the one that it has left.
         self._tidy([plan["release"], *plan["before"], plan["former"]])
-        return os.lstat(self._application.current).st_ctime
+        return switched
 
     def abort(self, plan: Plan) -> None:
         """Leave all as it was before the run."""
         if self._is_mine(plan):
             gate.reopen(self._application.gate)
             self._next.unlink(missing_ok=True)
-            self._tidy([self._serving(), *self._record(self._serving())["before"]], failed=plan["release"])
+            self._tidy([self.serving(), *self._record(self.serving())["before"]], failed=plan["release"])
 
     def settle(self) -> list[str]:
         """When the daemons have their new configuration: take back what only the old one needed; return the paths."""
-        if not self._serving():
+        if not self.serving():
             return []
         changed = ["files that have moved"] if self.folders.copy() else []
-        changed += self.folders.hand_over()
-        changed += Overlay(self._application, self._serving()).settle()
-        if changed:
-            php.forget(self._application, [f"{self._application.current}/{path}" for path in changed])
+        changed += self.folders.hand_over(self.serving())
+        overlay = Overlay(self._application, self.serving())
+        former = overlay.links()
+        changed = self._refresh(changed + overlay.settle(), former)
         for release in self._releases():
             # One that does not fit the inventory is refused when somebody goes back to it.
             with suppress(ReleaseError):
+                self.folders.hand_over(release)
                 Overlay(self._application, release).settle()
         return changed
 
@@ -203,13 +206,14 @@ class Node:
 
     def retire(self) -> bool:
         """Note that no visitor gets it any more; return whether that is news."""
-        news = bool(self._serving()) and not self._retired.exists()
+        news = bool(self.serving()) and not self._retired.exists()
         if news:
             self.folders.end_moves()
             self._retired.touch()
         return news
 
-    def _serving(self) -> str:
+    def serving(self) -> str:
+        """Return the live release; empty where there is none."""
         current = Path(self._application.current)
         return current.resolve().name if current.is_symlink() and (current / MARK).exists() else ""
 
@@ -227,7 +231,7 @@ class Node:
 
     def _refuse_others(self) -> None:
         """Stop at the home of another tool, and at a command that has outlived its run."""
-        if not self._serving():
+        if not self.serving():
             current = Path(self._application.current)
             lost = current.is_symlink() and _OURS.fullmatch(os.path.basename(os.readlink(current)))
             foreign = [current] if os.path.lexists(current) and not lost else []
@@ -237,11 +241,7 @@ class Node:
                     f"{self._home} has {foreign[0].relative_to(self._home)}, which this collection has not made. "
                     "Move that folder away, or give the application another name."
                 )
-        with suppress(FileNotFoundError), self._lock.open() as lock:
-            try:
-                fcntl.flock(lock, fcntl.LOCK_SH | fcntl.LOCK_NB)
-            except BlockingIOError:
-                raise ReleaseError(_BUSY) from None
+        self._commands.refuse_busy()
 
     def _unpack(self, release: str, archive: str) -> None:
         folder, part = Path(self._application.folder(release)), self._part
@@ -257,6 +257,7 @@ class Node:
             run(["find", str(part), "-newermt", "5 seconds ago", "-exec", "touch", "-hd", "5 seconds ago", "{}", "+"])
             run(["sync", "--file-system", str(part)])
             remove(Path(f"{folder}.overlay.json"))
+            remove(Path(self._application.state(release)))
             remove(folder)
             part.rename(folder)
 
@@ -269,20 +270,38 @@ class Node:
                 "both document roots, while public is as before; a link will do."
             )
         overlay.refuse_foreign()
-        return overlay.differences()
+        due = {
+            _EACH: self._commands.each_is_due(release),
+            "the page cache": page_cache.is_missing(self._application, release),
+        }
+        return [*overlay.differences(), *(name for name, is_due in due.items() if is_due)]
 
     def _furnish(self, release: str, seeds: bool) -> None:
-        def seed(shipped: Path, path: str) -> None:
-            if seeds or path in self._application.local:
-                self.folders.seed(shipped, path)
-
-        self.folders.create()
+        self.folders.create(release)
         overlay = Overlay(self._application, release)
-        written = overlay.write(seed)
-        if release != self._serving():
+        former = overlay.links()
+        written = overlay.write(partial(self.folders.seed, release, seeds))
+        if release != self.serving():
             overlay.settle()
-        elif written:
-            php.forget(self._application, [f"{self._application.current}/{path}" for path in written])
+            if self._application.each:
+                self._commands.hook("each", release)
+            page_cache.clear(self._application, release)
+        else:
+            # Folders and files go to a new user of PHP with its reload: until then that user can run nothing.
+            self._refresh(written, former, may_run=not self.folders.differences(release) + overlay.differences())
+
+    def _refresh(self, changed: list[str], former: Mapping[str, str], may_run: bool = True) -> list[str]:
+        """Let no cache outlive a change of these paths of the live release, whose links were ``former``."""
+        application, release = self._application, self.serving()
+        if may_run and self._commands.each_is_due(release):
+            self._commands.hook("each", release)
+            changed = [*changed, _EACH, *application.writable]
+        if changed:
+            left = [former[path] for path in changed if path in former]
+            php.forget(application, [f"{application.current}/{path}" for path in changed], left)
+        if changed or page_cache.is_missing(application, release):
+            page_cache.clear(application, release)
+        return changed
 
     def _warm(self, release: str, strict: bool) -> None:
         """A page may be refused, as for want of a password, where the release that serves refuses it too."""
@@ -290,7 +309,7 @@ class Node:
             status = php.status(self._application, release, page)
             if not strict or status < 400:
                 continue
-            if status >= 500 or php.status(self._application, self._serving(), page) < 400:
+            if status >= 500 or php.status(self._application, self.serving(), page) < 400:
                 raise ReleaseError(
                     f"it answers {page} with status {status}. Fix the release. If the page cannot work before the "
                     "database is upgraded, name others in warm."
@@ -298,13 +317,13 @@ class Node:
 
     def _tidy(self, kept: list[str], failed: str = "") -> None:
         """Remove our other releases, and nothing else. Without room on the disk, too: it may be why one has failed."""
-        idle = [name for name in self._releases() if name != self._serving()]
+        idle = [name for name in self._releases() if name != self.serving()]
         with suppress(OSError):
-            php.forget(self._application, list(map(self._application.folder, idle)))
+            php.forget(self._application, [*map(self._application.folder, idle), *map(self._application.state, idle)])
         remove(self._part)
         for name in {*idle, *filter(None, [failed])} - set(kept):
-            for ending in (".tar.gz", ".json", ".overlay.json"):
-                Path(self._application.folder(name) + ending).unlink(missing_ok=True)
+            for ending in (".tar.gz", ".json", ".overlay.json", ".state"):
+                remove(Path(self._application.folder(name) + ending))
             if name in idle:
                 # First, so that nobody takes half of it for a release.
                 os.rename(self._application.folder(name), self._part)

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""What the inventory puts into a release: its files, and links to its shared and local folders.
+"""What the inventory puts into a release: its files, and links to what PHP writes.
 
 Their paths are recorded beside the release before they are written. What is no longer declared is taken back, and what
 the release has shipped there returns. Nothing else in a release is touched.
@@ -21,7 +21,7 @@ from .._atomic_write import replace
 from .disk import exchange, not_shipped, remove, run
 from .model import Application, ReleaseError, is_below
 
-# Fills the folder that a link will lead to from the shipped one that the link replaces: Seed(shipped, declared path).
+# Fills what a link will lead to from what the link replaces, if anything: Seed(shipped, declared path).
 Seed = Callable[[Path, str], None]
 _FILE_MODE = 0o640
 
@@ -32,6 +32,7 @@ class Overlay:
     def __init__(self, application: Application, release: str) -> None:
         self._application, self._release = application, release
         self._folder = Path(application.folder(release))
+        self._links = application.links_in(release)
         self._file = Path(f"{self._folder}.overlay.json")
         self._record = self._read()
 
@@ -42,11 +43,10 @@ class Overlay:
         return public
 
     def links(self) -> dict[str, str]:
-        """Return where its links lead now."""
+        """Return where its links lead now, of those to folders that outlive it."""
         places = {path: self._folder / path for path in self._record["paths"]}
-        return {
-            path: os.readlink(place) for path, place in places.items() if self._is_real(path) and place.is_symlink()
-        }
+        found = {path: os.readlink(one) for path, one in places.items() if self._is_real(path) and one.is_symlink()}
+        return {path: target for path, target in found.items() if not is_below(target, str(self._folder.parent))}
 
     def differences(self) -> list[str]:
         """Return the paths that are not as declared."""
@@ -100,7 +100,7 @@ class Overlay:
 
     def _wanted(self) -> dict[str, str]:
         """The declared paths, by their real ones."""
-        return {self._real(path): path for path in (*self._application.links, *self._application.files)}
+        return {self._real(path): path for path in (*self._links, *self._application.files)}
 
     def _real(self, path: str) -> str:
         """Follow shipped links among its folders, which are relative, and never into a folder that PHP writes to."""
@@ -134,8 +134,8 @@ class Overlay:
         place = self._folder / real
         if real not in self._record["paths"] or not self._is_real(real):
             return False
-        if declared in self._application.links:
-            return place.is_symlink() and os.readlink(place) == self._application.links[declared]
+        if declared in self._links:
+            return place.is_symlink() and os.readlink(place) == self._links[declared]
         return _is_private_file(place) and place.read_bytes() == self._application.files[declared].encode()
 
     def _has_declared_content(self, file: Path, declared: str) -> bool:
@@ -163,12 +163,12 @@ class Overlay:
             new, shipped = stage / real, (stage if restore else self._folder) / real
             if any((stage / parent).is_symlink() for parent in Path(real).parents):
                 raise ReleaseError(f"{declared} lies behind a link of the release. Name it by its real path.")
-            if declared in self._application.links and not shipped.is_symlink() and shipped.is_dir():
+            if declared in self._links:
                 seed(shipped, declared)
             new.parent.mkdir(parents=True, exist_ok=True)
             remove(new)
-            if declared in self._application.links:
-                new.symlink_to(self._application.links[declared])
+            if declared in self._links:
+                new.symlink_to(self._links[declared])
             else:
                 # The PHP that runs must still read it: its group changes with its reload.
                 group = _group_of(place) if real == path else None

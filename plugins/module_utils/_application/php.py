@@ -9,6 +9,7 @@ import re
 from collections.abc import Sequence
 from contextlib import suppress
 from tempfile import NamedTemporaryFile
+from urllib.parse import urlsplit
 
 from .._fastcgi import FastCgiError, ask
 from .model import Application
@@ -16,6 +17,8 @@ from .model import Application
 # All pools have one cache. This pool runs no script of an application, and its workers keep what a request has set.
 _HEALTH = "/run/php/ha-web.health.sock"
 _PAGE_S = 120
+# For so long PHP remembers where a link has led: realpath_cache_ttl, counted in whole seconds.
+LINKS_REMEMBERED_S = 3
 _FORGET = """<?php
 foreach (array_keys(opcache_get_status()['scripts'] ?? []) as $script) {
     foreach (explode(':', $_SERVER['PATHS']) as $path) {
@@ -27,7 +30,7 @@ foreach (array_keys(opcache_get_status()['scripts'] ?? []) as $script) {
 
 def environment(application: Application, release: str) -> dict[str, str]:
     """Return what its scripts are told, be it for a page or a command."""
-    name = next(iter(application.server_names), "localhost").replace("*", "www")
+    name = next(iter(application.server_names), urlsplit(application.url).netloc or "localhost").replace("*", "www")
     root = f"{application.folder(release)}/{application.public}".rstrip("/")
     return {"HTTP_HOST": name, "SERVER_NAME": name, "DOCUMENT_ROOT": root, **application.env}
 
@@ -52,8 +55,15 @@ def status(application: Application, release: str, page: str) -> int:
         return 503
 
 
-def forget(application: Application, paths: Sequence[str]) -> None:
-    """Else a full cache would take no more scripts: it makes room only where it knows of some that are of no use."""
+def is_running() -> bool:
+    return os.path.exists(_HEALTH)
+
+
+def forget(application: Application, paths: Sequence[str], real: Sequence[str] = ()) -> None:
+    """Else a full cache would take no more scripts: it makes room only where it knows of some that are of no use.
+
+    Those that are ``real`` are not resolved: they may lie on storage that does not answer.
+    """
     # A PHP that does not run remembers nothing.
     with NamedTemporaryFile("w", dir=application.home, suffix=".php") as script, suppress(FastCgiError):
         script.write(_FORGET)
@@ -61,4 +71,4 @@ def forget(application: Application, paths: Sequence[str]) -> None:
         os.chmod(script.name, 0o644)
         request = {"REQUEST_METHOD": "GET", "SCRIPT_FILENAME": script.name, "SCRIPT_NAME": "/"}
         allowed = {"PHP_ADMIN_VALUE": f'opcache.restrict_api="{script.name}"'}
-        ask(_HEALTH, {**request, **allowed, "PATHS": ":".join(map(os.path.realpath, paths))}, _PAGE_S)
+        ask(_HEALTH, {**request, **allowed, "PATHS": ":".join([*map(os.path.realpath, paths), *real])}, _PAGE_S)

@@ -102,17 +102,24 @@ def copy(source: str, target: str, *, update: bool) -> int:
             if one.is_dir(follow_symlinks=False):
                 place.mkdir(stat.S_IMODE(one.stat().st_mode) | stat.S_IRWXU, exist_ok=True)
             elif one.is_symlink() or one.is_file():
-                copied += _copy_file(one, place, update)
+                copied += _copy_file(Path(one.path), place, update)
     return copied
 
 
-def _copy_file(file: os.DirEntry[str], place: Path, update: bool) -> bool:
+def copy_if_missing(file: Path, place: Path) -> None:
+    """Without such a file, make only the folder in which the application will write it."""
+    place.parent.mkdir(parents=True, exist_ok=True)
+    if not file.is_symlink() and file.is_file():
+        _copy_file(file, place, update=False)
+
+
+def _copy_file(file: Path, place: Path, update: bool) -> bool:
     there = os.path.lexists(place)
-    if there and not (update and file.stat(follow_symlinks=False).st_mtime_ns > place.lstat().st_mtime_ns):
+    if there and not (update and file.lstat().st_mtime_ns > place.lstat().st_mtime_ns):
         return False
     part = place.with_name(f".ha-web-{uuid.uuid4().hex}")
     try:
-        shutil.copy2(file.path, part, follow_symlinks=False)
+        shutil.copy2(file, part, follow_symlinks=False)
         if there:
             part.replace(place)
         else:

@@ -28,6 +28,8 @@ class Site:
         self._overrides = host["allow_override"] != "None"
         self._access = [rule["path"].rstrip("/") for rule in host["access"]]
         self._writable = writable
+        # nginx always leaves these to Apache.
+        self._guarded = [rule["path"].rstrip("/") for rule in host["access"] if "adds" in rule]
         self._nginx_files = None if nginx_files is None else [path.rstrip("/") for path in nginx_files]
 
     def folders(self) -> list[Folder]:
@@ -49,7 +51,7 @@ class Site:
 
     def _reaches_apache(self, url: str) -> bool:
         """Whether Apache serves the static files there too."""
-        if _within(url, self._host["aliases"]) or _within(self._folders[""] + url, self._writable):
+        if _within(url, [*self._host["aliases"], *self._guarded]) or _within(self._folders[""] + url, self._writable):
             return True
         if self._nginx_files is None:
             return self._overrides or _within(url, self._access)
@@ -126,8 +128,10 @@ class Site:
     def _closing(self, urls: Sequence[str]) -> str:
         """With the rules that it has, so that the line can replace them."""
         rules = [
-            f"{{path: {rule['path']}" + (f", allow: {json.dumps(rule['allow'])}}}" if rule["allow"] else "}")
+            f"{{path: {rule['path']}{', users: ...' * ('users' in rule)}"
+            + (f", allow: {json.dumps(rule['allow'])}}}" if rule["allow"] else "}")
             for rule in self._host["access"]
+            if "adds" not in rule
         ]
         rules += [f"{{path: {url}}}" for url in dict.fromkeys(map(_nameable, urls))]
         return f"access: [{', '.join(rules)}]"

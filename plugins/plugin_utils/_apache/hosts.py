@@ -10,15 +10,15 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from ...module_utils._problems import Problem
-from .._fields import PORTS, REQUEST_TIME, Entry, Problems, entries, escaped, mappings, quote, quote_name, whole
+from .._fields import PORTS, REQUEST_TIME, Entry, Problems, entries, escaped, quote, quote_name, whole
 from .._php.pools import SOCKET
+from . import access
 
 VIRTUAL_HOST_KEYS = (
     *("name", "server_names", "address", "port", "document_root", "directory_index", "front_controller"),
     *("php_pool", "php_socket", "php_timeout", "allow_override", "options", "headers", "aliases", "access", "env"),
     *("no_php", "raw"),
 )
-ACCESS_KEYS = ("path", "allow")
 # The workers of event, and what they are by default.
 MPM = {
     "start_servers": 2,
@@ -40,7 +40,6 @@ SERVER_NAME = re.compile(r"(\*\.)?[A-Za-z0-9_]([A-Za-z0-9_-]*\.?[A-Za-z0-9_-])*"
 _OPTION = re.compile(r"[+-]?[A-Za-z]+")
 _HEADER = re.compile(r"[A-Za-z0-9-]+")
 _VARIABLE = re.compile(r"[A-Za-z_][A-Za-z0-9_]*")
-_URL = re.compile(r"/[A-Za-z0-9_.,:=@%+~/-]*")
 _FOLDER = re.compile(r"/[A-Za-z0-9_.,:=@+~/-]*")
 _FILE_NAME = re.compile(r"[A-Za-z0-9_.-]+")
 _OVERRIDE = re.compile(r"[A-Za-z]+(=[A-Za-z,]+)?( [A-Za-z]+(=[A-Za-z,]+)?)*")
@@ -188,7 +187,7 @@ def _same(entry: Entry, host: VirtualHost, other: VirtualHost) -> None:
 
 def _host(entry: Entry, name: str, defaults: Mapping[str, Any], pools: _Pools, shares: Sequence[str]) -> VirtualHost:
     pool, socket = _php(entry, pools)
-    front = entry.match("front_controller", _URL, "a path below the document root", "Write /index.php.")
+    front = entry.match("front_controller", access.URL, "a path below the document root", "Write /index.php.")
     if front and not socket:
         entry.problem("a front controller, and no PHP.", "Give php_pool, or remove front_controller.")
     indexes = ["index.php", "index.html"] if socket else ["index.html"]
@@ -211,7 +210,7 @@ def _host(entry: Entry, name: str, defaults: Mapping[str, Any], pools: _Pools, s
         options=_options(entry),
         headers=_texts(entry, "headers", _HEADER, "Write {X-Frame-Options: DENY}."),
         aliases=aliases,
-        access=_access(entry),
+        access=access.read(entry),
         env=_texts(entry, "env", _VARIABLE, "Write {APP_ENV: production}."),
         raw=_raw(entry),
     )
@@ -285,7 +284,7 @@ def _texts(entry: Entry, key: str, pattern: re.Pattern[str], remedy: str) -> dic
 def _aliases(entry: Entry) -> dict[str, str]:
     found = {}
     for url, directory in entry.mapping("aliases").items():
-        if _URL.fullmatch(url):
+        if access.URL.fullmatch(url):
             found[url.rstrip("/")] = entry.path(f"aliases {url}", directory)
         else:
             entry.problem(f"aliases has {quote(url)}.", "Write {/media: /srv/media}.")
@@ -300,19 +299,6 @@ def shared(folders: Mapping[str, str], shares: Sequence[str]) -> Iterator[str]:
                 yield url + share.removeprefix(folder)
             elif url and f"{folder}/".startswith(f"{share}/"):
                 yield url
-
-
-def _access(entry: Entry) -> list[dict[str, Any]]:
-    rules = []
-    example = "{path: /admin, allow: [192.0.2.0/24]}"
-    for item, values in mappings(entry.problems, f"{entry.item}, access", entry.get("access"), example):
-        rule = Entry(entry.problems, item, values, ACCESS_KEYS)
-        path = rule.match("path", _URL, "a path", "Write /admin.")
-        if "path" not in rule:
-            rule.problem("no path.", "Write path: /admin.")
-        networks = [entry.problems.network(item, "allow", one) for one in rule.items("allow")]
-        rules.append({"path": path, "allow": [str(network) for network in networks if network]})
-    return rules
 
 
 def _raw(entry: Entry) -> list[str]:

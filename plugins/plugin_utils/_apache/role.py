@@ -5,19 +5,22 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict
+from dataclasses import asdict, replace
+from hashlib import sha256
 from typing import Any
 
+from ...module_utils._application.model import Application
 from ...module_utils._problems import Problem, report
 from .._application import derived
 from .._fields import whole
 from .._inventory import plain
 from .._role import Role
+from . import access
 from .hosts import LOOPBACK, OWN_PORTS, VirtualHost, endpoint, mpm, occupied, read, taken
 
 # What the module htaccess_info is given: not env and the like, which may hold secrets.
 _SEARCHED = (
-    *("name", "document_root", "php_socket", "no_php", "allow_override", "aliases", "access", "root_scripts_only"),
+    *("name", "document_root", "php_socket", "no_php", "allow_override", "aliases", "root_scripts_only"),
     "access_only",
 )
 _OBSOLETE = Problem(
@@ -38,12 +41,14 @@ def configure(role: Role, listening: str = "") -> dict[str, Any]:
         "applications": [one.name for one in role.applications],
     }
     hosts, problems = read(values)
+    applications = {one.name: one for one in role.applications}
+    hosts = [_guarded(host, applications[host.name]) if host.name in applications else host for host in hosts]
     obsolete = [_OBSOLETE] if role.defines(_OBSOLETE.item) else []
     return {
         "errors": _errors(values, hosts, obsolete + problems, role.node.get("listeners", []), listening),
         **_configuration(values, hosts),
         "writable": values["shares"],
-        "searched": [{key: getattr(host, key) for key in _SEARCHED} for host in hosts],
+        "searched": [_searched(host) for host in hosts],
     }
 
 
@@ -60,6 +65,34 @@ def apache_configuration(values: Mapping[str, Any]) -> dict[str, Any]:
     return _configuration(values, read(values)[0])
 
 
+def _guarded(host: VirtualHost, application: Application) -> VirtualHost:
+    """Add an application's rules. Each ``adds`` to all that come before it, where a virtual host's replaces them."""
+    own = [{**rule, "adds": True} for rule in sorted(application.access, key=lambda rule: len(rule["path"]))]
+    rules = [
+        {**one, "expression": access.expression(one["path"], host.front_controller)} for one in (*host.access, *own)
+    ]
+    return replace(
+        host, access=[*rules, *({"path": one, "allow": [], "adds": True} for one in derived.private(application))]
+    )
+
+
+def _searched(host: VirtualHost) -> dict[str, Any]:
+    rules = [
+        {"path": one["path"], "allow": one["allow"]} | {key: True for key in ("adds", "users") if key in one}
+        for one in host.access
+    ]
+    return {**{key: getattr(host, key) for key in _SEARCHED}, "access": rules}
+
+
+def _with_files(host: VirtualHost) -> VirtualHost:
+    """A file of passwords is named after its path: until its reload, Apache reads it by the rules of before."""
+    rules = []
+    for rule in host.access:
+        digest = sha256(rule["path"].encode()).hexdigest()[:8]
+        rules.append({**rule, "file": f"{access.USERS}/{host.name}-{digest}"} if "users" in rule else rule)
+    return replace(host, access=rules)
+
+
 def _errors(
     values: Mapping[str, Any],
     hosts: Sequence[VirtualHost],
@@ -74,6 +107,7 @@ def _errors(
 
 
 def _configuration(values: Mapping[str, Any], hosts: Sequence[VirtualHost]) -> dict[str, Any]:
+    hosts = list(map(_with_files, hosts))
     site = endpoint(LOOPBACK, whole(values.get("port")) or 8080)
     over_tls = endpoint(LOOPBACK, port) if (port := whole(values.get("tls_port"))) else ""
     endpoints = [[host.endpoint, *([over_tls] if over_tls and host.endpoint == site else [])] for host in hosts]
@@ -82,6 +116,12 @@ def _configuration(values: Mapping[str, Any], hosts: Sequence[VirtualHost]) -> d
         "over_tls": over_tls,
         "virtual_hosts": [
             {**asdict(host), "endpoint": host.endpoint, "endpoints": listed} for host, listed in zip(hosts, endpoints)
+        ],
+        "logins": [
+            {"file": rule["file"], "name": name, "password": password}
+            for host in hosts
+            for rule in host.access
+            for name, password in rule.get("users", {}).items()
         ],
         "mpm": mpm(values.get("mpm")),
         "pools": {host.php_pool: host.php_socket for host in hosts if host.php_pool},

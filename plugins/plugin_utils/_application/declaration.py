@@ -5,45 +5,38 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
+from dataclasses import replace
 from itertools import combinations
 from typing import Any
 
-from ...module_utils._application.model import GATES, HOMES, Application, is_below
+from ...module_utils._application.model import GATES, HOMES, SHARED_FILES, Application, is_below
+from .._apache import access
 from .._apache.hosts import SERVER_NAME
 from .._fields import Entry, Problems, entries, quote, quote_name
 from .._mariadb.accounts import usable
+from . import kinds, settings
 
 VARIABLE = "ha_web_applications"
 KEYS = (
     *("name", "kind", "source", "ref", "server_names", "public", "front_controller", "shared", "local", "files"),
     *("once", "once_back", "once_timeout", "hold", "warm", "keep", "sessions", "database"),
+    *("writable", "shared_files", "links", "each", "install", "administrator", "title", "url", "settings", "secrets"),
+    *("private", "access", "extensions", "upload_size", "cache", "login_cookies", "uncached"),
 )
-_LISTS = ("server_names", "shared", "local", "hold", "warm")
-# WordPress ends with status 0 whatever has gone wrong. To AJAX it says why without a page around it.
-_WP_UPGRADE = """php -r '
-define("WP_INSTALLING", true);
-define("DOING_AJAX", true);
-register_shutdown_function(function () { defined("HA_WEB_DONE") || exit(1); });
-require getenv("DOCUMENT_ROOT") . "/wp-load.php";
-require ABSPATH . "wp-admin/includes/upgrade.php";
-wp_upgrade();
-define("HA_WEB_DONE", true);'"""
-# What need not be written. Their shared folders lie below public.
-KINDS: dict[str, dict[str, Any]] = {
-    "php": {},
-    "wordpress": {
-        "front_controller": "/index.php",
-        "shared": ["wp-content/uploads"],
-        "once": _WP_UPGRADE,
-        # It asks for an update wherever the database has another version than the code, also a later one.
-        "once_back": _WP_UPGRADE,
-        "hold": ["/wp-admin"],
-        "sessions": False,
-    },
-}
 _INSIDE = re.compile(r"((?!\.{1,2}/)[A-Za-z0-9_.-]+/)+")
 _PATH = re.compile(r"/[A-Za-z0-9_./-]*")
 _PAGE = re.compile(r"/[!-~]*")
+_URL_PATH = re.compile(r"/|/?((?!\.{1,2}(/|$))[A-Za-z0-9_.~@+-]+(/|$))+")
+_URL = re.compile(r"(?ai)https?://([\w.-]+|\[[0-9a-f:]+\])(:[0-9]{1,5})?/?")
+_SIZE = re.compile(r"(?i)([1-9][0-9]{0,5}) ?([kmg])(i?b)?")
+_TIME = re.compile(r"[1-9][0-9]{0,5}[smhd]?")
+_EXTENSION = re.compile(r"[a-z0-9][a-z0-9_.+-]*")
+_COOKIE = re.compile(r"[A-Za-z0-9_.*-]+")
+_LINE = re.compile(r"[^\x00-\x1f]+")
+_LOGIN = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*")
+_EMAIL = re.compile(r"(?a)\w[\w.+'-]*@[\w-]+(\.[\w-]+)+")
+_ON = ("true", "yes", "on", "1")
 _REF = re.compile(r"\w[\w./+@-]*")
 _GIT = re.compile(r"[a-z+]+://.+|[\w.-]+@[\w.-]+:.+|.+\.git/?")
 # In https://a:1/b@c/d the server is a or c. A guess could send a password to the wrong one.
@@ -70,14 +63,13 @@ def read(problems: Problems, value: Any) -> list[Application]:
 
 
 def _application(name: str, entry: Entry) -> Application:
-    kind = entry.choice("kind", tuple(KINDS), "php")
+    given, kind = entry.values, kinds.read(entry, KEYS)
+    entry.values = kinds.merged({**kind, "upload_size": None}, given)
     public = "" if entry.get("public", "") in ("", ".", "./") else _inside(entry, "public", entry.get("public"))
-    given = {key: [one] if key in _LISTS and isinstance(one, str) else one for key, one in entry.values.items()}
-    entry.values = {
-        **KINDS[kind],
-        "shared": [f"{public}/{path}".lstrip("/") for path in KINDS[kind].get("shared", ())],
-        **{key: one for key, one in given.items() if one is not None},
-    }
+    if "uploads" in kind and given.get("shared") is None:
+        entry.values = kinds.merged({"shared": [f"{public}/{kind['uploads']}".lstrip("/")]}, entry.values)
+    shared_files = _folders(entry, "shared_files")
+    extensions = entry.words("extensions", _EXTENSION, "an extension of PHP", "Write gd, or a package: php-gd.")
     once, back = _command(entry, "once"), _command(entry, "once_back")
     entry.values = {"hold": ["/"] if once or back else [], "warm": ["/"], **entry.values}
     database = _database(name, entry)
@@ -90,7 +82,7 @@ def _application(name: str, entry: Entry) -> Application:
         server_names=entry.words("server_names", SERVER_NAME, "a host name", "Write www.example.org."),
         public=public,
         front_controller=entry.match("front_controller", _PATH, "the path of a URL", "Write /index.php."),
-        shared=_folders(entry, "shared"),
+        shared=[*_folders(entry, "shared"), *([SHARED_FILES] if shared_files else [])],
         local=_folders(entry, "local"),
         files=_files(entry),
         once=once,
@@ -101,16 +93,96 @@ def _application(name: str, entry: Entry) -> Application:
         keep=entry.integer("keep", (2, 100), Application.keep),
         sessions=entry.boolean("sessions", True),
         database=database,
-        extensions=["mysql"] if database or kind == "wordpress" else [],
+        extensions=[*extensions, *(["mysql"] if database else [])],
+        writable=_folders(entry, "writable"),
+        shared_files=shared_files,
+        symlinks={
+            _inside(entry, "links", at): _inside(entry, "links", to) for at, to in entry.mapping("links").items()
+        },
+        each=_command(entry, "each"),
+        install=_command(entry, "install"),
+        installer=entry.match("installer", _PATH, "the path of a URL", "Write /install.php."),
+        not_undone=str(entry.get("not_undone", "")),
+        url=entry.match("url", _URL, "the address of a site", "Write https://www.example.org.").lower().rstrip("/"),
+        private=_urls(entry, "private"),
+        access=access.read(entry),
+        upload_size=_size(entry),
+        usual_upload_size=_size(Entry(entry.problems, f"{entry.item}, kind", kind, kind)),
+        cache=_cache(entry),
+        login_cookies=entry.words("login_cookies", _COOKIE, "the name of a cookie", "Write session, or user_*."),
+        uncached=_urls(entry, "uncached"),
     )
-    for outer, inner in combinations(sorted([*one.shared, *one.local, *one.files]), 2):
+    _check_paths(entry, one)
+    return _configured(entry, one, given)
+
+
+def _check_paths(entry: Entry, one: Application) -> None:
+    for outer, inner in combinations(sorted(filter(None, one.paths)), 2):
         if is_below(inner, outer):
             words = f"{inner} is named twice" if inner == outer else f"{inner} is inside {outer}"
-            entry.problem(f"{words}.", "In shared, local and files, list no path twice or inside another.")
-    for path in one.shared + one.local:
-        if is_below(public, path):
+            entry.problem(
+                f"{words}.", "In its folders and files, and its kind's, list no path twice or inside another."
+            )
+    for path in one.shared + one.local + one.writable:
+        if is_below(one.public, path):
             entry.problem(f"{path} holds the document root: no release would change it.", "Name folders inside it.")
-    return one
+
+
+def _configured(entry: Entry, one: Application, given: Mapping[str, Any]) -> Application:
+    """Return it with its settings in its files, and with what its command install is told."""
+    title = entry.match("title", _LINE, "one line of text", "Write title: My site.", one.name)
+    secrets = entry.words("secrets", settings.NAME, "a name", "Write APP_KEY, and ${APP_KEY} in files or settings.")
+    values = settings.read(entry, title, bool(one.database))
+    if given.get("settings") and not any(settings.MARKER in text for text in one.files.values()):
+        entry.problem("none of its files takes its settings.", f"Write {settings.MARKER} in one of files.")
+    files = settings.written(entry, one.files, values, secrets)
+    told = {name: value for name, value in values.items() if isinstance(value, str)}
+    return replace(
+        one,
+        files=files,
+        secrets=[name for name in secrets if name in one.install or any(f"${{{name}}}" in x for x in files.values())],
+        install_env={**told, "HA_WEB_TITLE": title, **_administrator(entry, one.install)},
+    )
+
+
+def _administrator(entry: Entry, install: str) -> dict[str, str]:
+    example = "administrator: {name: ed, password: ..., email: ed@example.org}"
+    if not isinstance(entry.get("administrator"), dict):
+        if "administrator" in entry or "HA_WEB_ADMIN_" in install:
+            entry.problem("no administrator with name, password and email.", f"Write {example}.")
+        return {}
+    if "install" not in entry:
+        entry.problem("no command creates its administrator.", "Name a kind that installs itself, or write install.")
+    keys = ("name", "password", "email")
+    one = Entry(entry.problems, f"{entry.item}, administrator", entry.get("administrator"), keys)
+    for key in keys:
+        one.require(key, f"Write {example}.")
+    password = one.get("password", "-")
+    if not isinstance(password, str) or not _LINE.fullmatch(password):
+        one.problem("password is not one line of text.", "Write it in quotes, without a line break at its end.")
+    return {
+        "HA_WEB_ADMIN_NAME": one.match("name", _LOGIN, "a login", "Use ASCII letters, digits and _.-"),
+        "HA_WEB_ADMIN_PASSWORD": str(password),
+        "HA_WEB_ADMIN_EMAIL": one.match("email", _EMAIL, "a mail address", "Write ed@example.org."),
+    }
+
+
+def _urls(entry: Entry, key: str) -> list[str]:
+    listed = entry.words(key, _URL_PATH, "the path of a URL", "Write /data, without wildcards.")
+    return [f"/{one.strip('/')}" for one in listed]
+
+
+def _size(entry: Entry) -> str:
+    found = _SIZE.fullmatch(entry.match("upload_size", _SIZE, "a size", "Write 512k, 64m or 1g."))
+    return f"{found[1]}{found[2].lower()}" if found else ""
+
+
+def _cache(entry: Entry) -> str:
+    if kinds.is_off(entry.get("cache")):
+        return ""
+    if str(entry.get("cache")).strip().lower() in _ON:
+        return "1m"
+    return entry.match("cache", _TIME, "true, false or a time", "Write true for a minute, or 30s, 10m, 1h.")
 
 
 def _database(name: str, entry: Entry) -> str:
@@ -123,9 +195,9 @@ def _database(name: str, entry: Entry) -> str:
         )
         return ""
     word = str(value).strip()
-    if word.lower() in ("", "false", "no", "off", "0", "none"):
+    if kinds.is_off(word):
         return ""
-    wanted = name.replace(".", "_") if word.lower() in ("true", "yes", "on", "1") else word
+    wanted = name.replace(".", "_") if word.lower() in _ON else word
     return wanted if wanted and usable(entry, "its database", wanted, "Give the key database another name") else ""
 
 

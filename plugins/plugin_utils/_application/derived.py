@@ -7,19 +7,22 @@ Invalid values of those variables are passed on unchanged, for their roles to re
 
 from __future__ import annotations
 
+import math
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ...module_utils._application.model import MARK, Application, is_below
+from ...module_utils._application.model import MARK, SHARED_FILES, Application, is_below
 from ...module_utils._users import WEB_USER
 from .._fields import Problems
 from .._mariadb.accounts import derived_password
 from .._php.pools import SHARED_SESSIONS, SOCKET
-from .declaration import VARIABLE, read
+from .declaration import VARIABLE
+from .settings import DATABASE
 
 Applications = Sequence[Application]
+USUAL_UPLOAD_SIZE = "8m"
 _SESSIONS_SHARE = {"name": "shared"}
 _DATABASE = re.compile(r"\$\{DB_(HOST|NAME|USER|PASSWORD)\}")
 _LIKE_DATABASE = re.compile(r"\$\{(DB_\w+)\}", re.IGNORECASE)
@@ -27,15 +30,16 @@ _LIKE_DATABASE = re.compile(r"\$\{(DB_\w+)\}", re.IGNORECASE)
 _LARAVEL_UPLOADS = "storage/app/public"
 
 
-def shares(problems: Problems, declared: Any, value: Any, has_storage: bool, pools: Sequence[Any] = ()) -> Any:
-    """Check ha_web_applications, and return ha_web_shares with what they need.
+def shares(
+    problems: Problems, applications: Applications, value: Any, has_storage: bool, pools: Sequence[Any] = ()
+) -> Any:
+    """Return ha_web_shares with what the applications need.
 
     ``pools`` are those of PHP that keep their sessions where the applications say.
     """
-    applications = read(problems, declared)
     wanted = []
     for one in applications:
-        missing = [path for path in one.shared if one.name and not _named(value, one.share(path))]
+        missing = [path for path in one.shared if not named(value, one.share(path))]
         if has_storage:
             wanted += [{"name": one.share(path)} for path in missing]
         elif missing:
@@ -46,7 +50,7 @@ def shares(problems: Problems, declared: Any, value: Any, has_storage: bool, poo
             )
     # Where nobody declares shares it is there anyway, and stays.
     sessions = any(one.sessions or value is None for one in applications)
-    if has_storage and sessions and not _named(value, _SESSIONS_SHARE["name"]):
+    if has_storage and sessions and not named(value, _SESSIONS_SHARE["name"]):
         others = any(isinstance(pool, dict) and pool.get("user") not in (None, WEB_USER) for pool in pools)
         # Other users must get through to their own folders of sessions.
         mode = {"mode": "0751"} if others and any(one.sessions for one in applications) else {}
@@ -54,9 +58,47 @@ def shares(problems: Problems, declared: Any, value: Any, has_storage: bool, poo
     return [*(value or []), *wanted] if wanted and isinstance(value or [], list) else value
 
 
-def sites(value: Any, applications: Applications) -> Any:
-    own = [{"name": one.name, "server_names": one.server_names, "root": one.document_root} for one in applications]
+def sites(value: Any, applications: Applications, size_declared: bool = False) -> Any:
+    """``size_declared``: the inventory has an upload size for all sites, which overrides those of kinds."""
+    own = [
+        {
+            "name": one.name,
+            "server_names": one.server_names,
+            "root": one.document_root,
+            "body_size": _upload_size(one, size_declared),
+        }
+        for one in applications
+    ]
     return _merged(value, own, "default")
+
+
+def upload_size(value: Any, applications: Applications) -> Any:
+    """PHP's limit is the largest of all. nginx holds each site to its own."""
+    sizes = [size for one in applications if (size := _upload_size(one, value is not None))]
+    return max([USUAL_UPLOAD_SIZE if value is None else value, *sizes], key=_bytes) if sizes else value
+
+
+def private(one: Application) -> list[str]:
+    """The paths that nobody may request."""
+    installer = [one.installer] if one.installer and one.install_env.get("HA_WEB_ADMIN_NAME", one.install) else []
+    return [*one.private, *installer, *([f"/{SHARED_FILES}"] if one.shared_files and not one.public else [])]
+
+
+def guarded(one: Application, hosts: Any) -> list[str]:
+    """The paths that its own rules of access name, or those of its virtual host."""
+    rules = named(hosts, one.name).get("access")
+    listed = [*one.access, *(rules if isinstance(rules, list) else [])]
+    return [rule["path"] for rule in listed if isinstance(rule, dict) and isinstance(rule.get("path"), str)]
+
+
+def mount_points(mounts: Sequence[Mapping[str, Any]], applications: Applications) -> dict[str, str]:
+    """The mount point of each folder on shared storage, also by its paths through a release."""
+    by_name = {one.get("name"): one["path"] for one in mounts}
+    found = {one["path"]: one["path"] for one in mounts}
+    for one in applications:
+        for path in (path for path in one.shared if one.share(path) in by_name):
+            found |= dict.fromkeys(_in_release(one, [path]), by_name[one.share(path)])
+    return found
 
 
 def virtual_hosts(value: Any, applications: Applications) -> Any:
@@ -82,7 +124,7 @@ def local(value: Sequence[str], applications: Applications) -> list[str]:
     """Folders that applications write to on each server, also by their paths through a release."""
     found = list(value)
     for one in applications:
-        found += [*_in_release(one, one.local), *(one.links[path] for path in one.local)]
+        found += [*_in_release(one, one.local + one.writable), *(one.links[path] for path in one.local)]
     return found
 
 
@@ -102,9 +144,9 @@ def session_store(mounts: Sequence[str], applications: Applications) -> str:
 
 def placed(one: Application, hosts: Any, pools: Any, mounts: Mapping[str, str]) -> Application:
     """Return it with who runs it, and where its shares are; ``mounts`` has these by their names."""
-    host = _named(hosts, one.name)
+    host = named(hosts, one.name)
     name = host.get("php_pool", "www")
-    pool = _named(pools, name)
+    pool = named(pools, name)
     user = pool.get("user") or WEB_USER
     return replace(
         one,
@@ -124,13 +166,12 @@ def with_database(one: Application, vip: str, secret: str) -> Application:
     if not one.database:
         return one
     name = one.database
-    values = {"HOST": vip, "NAME": name, "USER": name, "PASSWORD": derived_password(secret, name)}
-    return replace(one, files={path: _DATABASE.sub(lambda x: values[x[1]], text) for path, text in one.files.items()})
+    return one.filled(dict(zip(DATABASE, (vip, name, name, derived_password(secret, name)))))
 
 
 def database_doubts(one: Application) -> Iterator[str]:
     """Yield warnings. Shells and .env files have such variables of their own; PHP's single quotes have none."""
-    if one.database and not any("${DB_PASSWORD}" in text for text in one.files.values()):
+    if one.database and not any("${DB_PASSWORD}" in text for text in (*one.files.values(), one.install)):
         yield "none of its files has ${DB_PASSWORD}, so it cannot log in to its database. Write that into one."
     for path, text in one.files.items():
         used = dict.fromkeys(_LIKE_DATABASE.findall(text))
@@ -145,10 +186,21 @@ def database_doubts(one: Application) -> Iterator[str]:
 
 
 def _in_release(one: Application, paths: Sequence[str]) -> list[str]:
-    found = [f"{one.current}/{path}" for path in paths]
-    if one.public and any(is_below(_LARAVEL_UPLOADS, path) for path in paths):
-        found.append(f"{one.document_root}/storage")
-    return found
+    """These folders, and the links that lead into them."""
+    links = {f"{one.public}/storage": _LARAVEL_UPLOADS} if one.public else {}
+    links |= {**one.symlinks, **dict.fromkeys(one.shared_files, SHARED_FILES)}
+    leading = [link for link, target in links.items() if any(is_below(target, path) for path in paths)]
+    return [f"{one.current}/{path}" for path in (*paths, *leading)]
+
+
+def _upload_size(one: Application, size_declared: bool) -> str:
+    return one.upload_size or ("" if size_declared else one.usual_upload_size)
+
+
+def _bytes(size: Any) -> float:
+    """0 is any size. One that is invalid wins too, to be reported."""
+    found = re.fullmatch(r"([1-9][0-9]*)([kmg]?)", str(size).lower())
+    return int(found[1]) << 10 * ("", "k", "m", "g").index(found[2]) if found else math.inf
 
 
 def _directives(one: Application) -> list[str]:
@@ -160,6 +212,11 @@ def _directives(one: Application) -> list[str]:
         f" && -e '{one.gate}' && -z file('{one.gate}')\" HA_WEB_GATE open",
     ]
     return [
+        "AllowEncodedSlashes NoDecode",
+        "# nginx shows the maintenance page, unless a request has come by way of another site.",
+        f"<If \"%{{REQUEST_URI}} != '/health' && -e '{one.maintenance_page}'\">",
+        "    Redirect 503",
+        "</If>",
         *(waiting if one.hold else []),
         "# PHP is given the release itself: it would remember where the link has led, and mix two of them.",
         *(
@@ -169,7 +226,7 @@ def _directives(one: Application) -> list[str]:
     ]
 
 
-def _named(value: Any, name: str) -> dict[str, Any]:
+def named(value: Any, name: str) -> dict[str, Any]:
     listed = value if isinstance(value, list) else []
     return next((one for one in listed if isinstance(one, dict) and one.get("name") == name), {})
 
@@ -180,7 +237,7 @@ def _merged(value: Any, own: Sequence[Mapping[str, Any]], usual: str) -> Any:
         return value
     found = list(value)
     for one in own:
-        given = _named(found, one["name"])
+        given = named(found, one["name"])
         entry = {**{key: setting for key, setting in one.items() if setting}, **given}
         if isinstance(given.get("raw"), list):
             entry["raw"] = [*one.get("raw", ()), *given["raw"]]

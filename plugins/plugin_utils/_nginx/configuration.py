@@ -13,6 +13,8 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
+from ...module_utils._track_paths import share_away
+from . import applications
 from .fields import text
 from .files import EVERYTHING, Left, left_to_apache
 from .general import PASSED
@@ -128,6 +130,8 @@ class Builder:
         if site.health:
             # No return, rewrite or if that follows in the server applies to it.
             lines.append(f"if ($uri = {HEALTH}) {{ break; }}")
+        if raw and (served := self.declared.values["applications"].get(site.name)):
+            lines += applications.maintenance(served.application, self._headers(site))
         lines.append(f"if (-e {self._hidden(site)}) {{ return 404; }}")
         return {
             "item": site.item,
@@ -189,7 +193,7 @@ class Builder:
         by_apache = [(one, self._by_apache(one, site, limits)) for one in self._left(site)]
         if site.pool:
             files.append("try_files $uri @pool;")
-            passing = [*limits, *self._pass(site.pool, settings)]
+            passing = [*limits, *self._pages(site)]
         else:
             files += ["index index.html;", "try_files $uri $uri/ =404;"]
             passing = [*limits, "return 404;"]
@@ -219,7 +223,17 @@ class Builder:
     def _by_apache(self, left: Left, site: Site, limits: list[str]) -> list[str]:
         # Pages, which expire when the application says so, are there only where everything is.
         own = site.settings.expires if left.path != EVERYTHING else ""
-        return [*limits, *self._expires(own), *self._pass(left.pool, site.settings)]
+        # Else a missing file would be a 404, which caches and search engines believe.
+        away = [f"if (-e {share_away(left.mount_point)}) {{ return 503; }}"] if left.mount_point else []
+        passing = self._pages(site) if left == Left(EVERYTHING, site.pool) else self._pass(left.pool, site.settings)
+        return [*away, *limits, *self._expires(own), *passing]
+
+    def _pages(self, site: Site) -> list[str]:
+        served = self.declared.values["applications"].get(site.name)
+        if not (served and served.application.cache):
+            return self._pass(site.pool, site.settings)
+        caching = [*applications.cached(served.application), *self._headers(site, cached=True)]
+        return [*self._pass(site.pool, site.settings), *caching]
 
     def _route(self, name: str, number: int, site: Site, zone: str) -> dict[str, Any]:
         route, outer = site.routes[number], site.settings

@@ -35,6 +35,9 @@ DEFAULTS: dict[str, Any] = {
     # Internal: the folders that applications write to on this host, and the directors' HTTPS checks of it.
     "local_folders": [],
     "tls_checks": [],
+    # Internal too: the applications by their sites' names, and the mount point of each folder in shares.
+    "applications": {},
+    "mount_points": {},
 }
 PROTOCOLS = ("TLSv1.2", "TLSv1.3")
 LEVELS = ("error", "warn", "notice", "info", "crit", "debug")
@@ -72,6 +75,8 @@ def read(given: Mapping[str, Any], address_of: AddressOf) -> tuple[Declaration, 
         "shares": role.words("shares", fields.PATH, "a path", "Write an absolute path."),
         "local_folders": role.items("local_folders"),
         "tls_checks": role.items("tls_checks"),
+        "applications": role.mapping("applications"),
+        "mount_points": role.mapping("mount_points"),
         "cache_size": fields.size(role, "cache_size", DEFAULTS["cache_size"]),
         "resolvers": role.addresses("resolvers"),
         "raw": fields.raw(problems, "nginx_raw", values["raw"]),

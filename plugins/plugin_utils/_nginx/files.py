@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from .._apache.hosts import shared
 from .model import Declaration, Site
@@ -21,10 +21,16 @@ class Left:
 
     path: str
     pool: str
+    # Of a share that the storage watcher reports on.
+    mount_point: str = field(default="", compare=False)
 
     @property
     def expression(self) -> str:
         return "~^/" if self.path == EVERYTHING else rf"~^{re.escape(self.path)}(/|\z)"
+
+
+def passes_to_apache(declared: Declaration, site: Site) -> bool:
+    return any(pool.name == site.pool and pool.item == APACHE for pool in declared.pools)
 
 
 def left_to_apache(declared: Declaration, site: Site) -> Iterator[Left]:
@@ -32,16 +38,17 @@ def left_to_apache(declared: Declaration, site: Site) -> Iterator[Left]:
 
     A worker of nginx that waits for storage has all its clients wait.
     """
-    if not any(pool.name == site.pool and pool.item == APACHE for pool in declared.pools):
+    if not passes_to_apache(declared, site):
         return
     root, shares = site.root.rstrip("/"), declared.values["shares"]
     folders = {"": root, **declared.values["apache_aliases"]}
-    if any(f"{root}/".startswith(f"{share}/") for share in shares):
-        yield Left(EVERYTHING, STORAGE)
-    else:
-        for path in dict.fromkeys(shared(folders, shares)):
-            yield Left(path, STORAGE)
+    whole = [(EVERYTHING, one) for one in shares if f"{root}/".startswith(f"{one}/")]
+    stored = whole or [(url, one) for one in shares for url in shared(folders, [one])]
+    for path, share in dict(stored).items():
+        yield Left(path, STORAGE, declared.values["mount_points"].get(share, ""))
     # An application may write an .htaccess into its folders at any time.
     protected = [*declared.values["apache_files"], *shared(folders, declared.values["local_folders"])]
+    if served := declared.values["applications"].get(site.name):
+        protected += served.guarded
     for path in dict.fromkeys(one.rstrip("/") or EVERYTHING for one in protected):
         yield Left(path, site.pool)

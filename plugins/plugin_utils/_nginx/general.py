@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from .applications import cache_maps
 from .fields import block
 from .model import Declaration
 
@@ -56,8 +57,9 @@ def general(declared: Declaration, zones: list[str]) -> Iterator[str]:
         yield from ("", *paragraph)
     if any(one.websockets for one in settings):
         yield from block("map $http_upgrade $connection_upgrade", "default upgrade;", '"" "";')
-    if any(one.cache for one in settings):
-        yield from ("", *_cache(values["cache_size"]))
+    cached = [one for one in values["applications"].values() if one.application.cache]
+    if cached or any(one.cache for one in settings):
+        yield from ("", *_cache(values["cache_size"]), *(cache_maps(cached) if cached else ()))
     if zones:
         yield from ("", "limit_req_status 429;", *zones)
     if any(one.connections for one in settings):

@@ -17,6 +17,7 @@ from .._fields import Problems
 from .._inventory import inventory, plain
 from .._role import Role
 from . import declaration, rules
+from .applications import Served
 from .configuration import Builder
 from .layout import lines
 from .model import Declaration
@@ -90,8 +91,13 @@ def _values(role: Role) -> dict[str, Any]:
         protected = [rule["path"] for host in hosts for rule in _mappings(host.get("access")) if "path" in rule]
     aliases = _mappings([host.get("aliases") for host in hosts])
     shares = role.get("shares", [one["path"] for one in role.node.get("mounts", [])])
+    size_declared = role.defines("ha_web_upload_size") or values["client_max_body_size"] != derived.USUAL_UPLOAD_SIZE
     return values | {
-        "sites": derived.sites(values["sites"], role.applications),
+        "sites": derived.sites(values["sites"], role.applications, size_declared),
+        "applications": {
+            one.name: Served(one, [*derived.private(one), *derived.guarded(one, hosts)]) for one in role.applications
+        },
+        "mount_points": derived.mount_points(role.node.get("mounts", []), role.applications),
         "listeners": _listeners(role),
         "tls_checks": [{"port": port, "host": host} for _name, port, host in _tls_checks(role)],
         "request_time": role.variable("ha_web_request_time"),

@@ -12,6 +12,7 @@ from fnmatch import fnmatchcase
 
 from ...module_utils._problems import Problem
 from .fields import setting
+from .files import passes_to_apache
 from .model import HEALTH, Declaration, Site
 from .pools import APACHE
 
@@ -155,6 +156,20 @@ def settings_have_a_meaning(declared: Declaration) -> Iterator[Problem]:
                 yield Problem(route.item, f"{key} has no effect: no pool's response is passed on.", "Remove it.")
 
 
+def applications_are_followed(declared: Declaration) -> Iterator[Problem]:
+    """Apache checks who gets in, so all that an application protects must get there."""
+    for site in declared.sites:
+        served = declared.values["applications"].get(site.name)
+        if served is None:
+            continue
+        application = served.application
+        if application.cache and (site.settings.cache or not site.settings.buffering):
+            yield Problem(site.item, "has cache or buffering: false, and its application has a cache.", "Remove one.")
+        if (application.access or application.private) and not passes_to_apache(declared, site):
+            message = "its pool is not this host's Apache, which protects the application's private paths and access."
+            yield Problem(site.item, message, "Remove pool.")
+
+
 def stapling_can_ask(declared: Declaration) -> Iterator[Problem]:
     for site in declared.sites:
         if site.tls and site.tls.stapling and not declared.values["resolvers"]:
@@ -215,6 +230,7 @@ RULES: tuple[Callable[[Declaration], Iterable[Problem]], ...] = (
     status_has_a_port_of_its_own,
     routes_are_followed,
     settings_have_a_meaning,
+    applications_are_followed,
     stapling_can_ask,
     health_checks_get_in,
     health_has_one_location,

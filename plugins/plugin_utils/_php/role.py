@@ -36,6 +36,7 @@ def configure(role: Role, version: str = "", available: Sequence[str] = ()) -> d
         "packages": [*packages, "msmtp"] if role.defines("ha_web_mail_relay") else packages,
         "settings": values["settings"],
         "store": store,
+        "releases": [one.folder("").rstrip("/") for one in role.applications],
         "uses_database": _uses_database(role),
         "slow_logs_on_glusterfs": [
             pool.name for pool in pools if values["mounts_glusterfs"] and "slowlog" in pool.directives
@@ -67,6 +68,7 @@ def check_cluster(role: Role, problems: Problems) -> None:
 def variables(role: Role) -> dict[str, Any]:
     """Return the role's variables, with what the cluster's variables and the applications add to them."""
     values = {**role, **{key: role.variable(f"ha_web_{key}") for key in ("upload_size", "request_time", "mail_relay")}}
+    values["upload_size"] = derived.upload_size(values["upload_size"], role.applications)
     if isinstance(values["settings"], dict):
         # PHP would wait for a silent database for a day.
         patience = {"mysqlnd.net_read_timeout": max(300, whole(values["request_time"]) or 0)}

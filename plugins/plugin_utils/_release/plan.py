@@ -31,6 +31,11 @@ class Plan:
     serials: list[int]
     # The key of the command that is run once, where there is one to run.
     command: str = ""
+    install: bool = False
+    # Where a server lacks the secret: who tells it, and under which application's name. Without one it is made.
+    secret_holder: str = ""
+    secret_of: str = ""
+    maintenance: Mapping[str, Any] = field(default_factory=dict)
     # Whether a page that fails stops it.
     strict: bool = False
     # On the controller. Where a holder is named, it is fetched from there, where it is held.
@@ -79,7 +84,9 @@ def plan(
         if not holder:
             raise ReleaseError(f"no reachable server has the archive of {made.release}. Deploy it from its source.")
         made = replace(made, holder=holder, held=application.archive(made.release), archive=str(folder / "fetched"))
-    working = [host for host in hosts if host in switching or seen[host]["differs"] or moves]
+    working = [host for host in hosts if host in switching or _differs(seen, host) or moves]
+    installed = made.former or any(one["installed"] for one in seen.values())
+    made = replace(made, install=bool(application.install) and not installed, maintenance=_maintenance(seen))
     made = replace(made, working=working, lacking=lacking, switching=switching, moves=list(moves))
     return replace(made, words=list(_words(application, made, wanted, seen)))
 
@@ -87,7 +94,7 @@ def plan(
 def findings(name: str, seen: Seen, host: str) -> Iterator[dict[str, str]]:
     """Yield what an audit has against a server."""
     right, own = _right(seen)["release"], seen[host]
-    words = [f"{path} is not as declared" for path in own["differs"]]
+    words = [f"{path} is not as declared" for path in _differs(seen, host)]
     if not own["release"]:
         words = ["has no release"]
     elif own["release"] != right:
@@ -113,6 +120,16 @@ def agreed(moves: Sequence[Move], wanted: str, copy: bool | None, absent: Sequen
     return moves
 
 
+def refuse_second_installation(application: Application, seen: Seen, absent: Sequence[str]) -> None:
+    """Refuse to install or to make a secret while a server is silent that may have done so."""
+    silent = [host for host in absent if host not in seen]
+    if silent and (application.install or application.secrets) and not _right(seen)["release"]:
+        raise ReleaseError(
+            f"it may be installed on {', '.join(silent)}, which cannot be reached. Start that server, or take it out "
+            "of the group web."
+        )
+
+
 def _refuse(application: Application, wanted: str, seen: Seen, right: str) -> None:
     for host, said in seen.items():
         stays = wanted == "same" and said["release"] == right
@@ -126,6 +143,16 @@ def _refuse(application: Application, wanted: str, seen: Seen, right: str) -> No
 
 def _right(seen: Seen) -> Mapping[str, Any]:
     return max(seen.values(), key=lambda one: (bool(one["release"]), one["serial"]))
+
+
+def _maintenance(seen: Seen) -> Mapping[str, Any]:
+    states: list[Mapping[str, Any]] = [one["maintenance"] for one in seen.values()]
+    return max(states, key=lambda one: (one["serial"], one["page"]))
+
+
+def _differs(seen: Seen, host: str) -> list[str]:
+    missed = seen[host]["maintenance"]["page"] != _maintenance(seen)["page"]
+    return [*seen[host]["differs"], *(["maintenance"] if missed else [])]
 
 
 def _next(application: Application, last: Plan, release: str, before: Sequence[str], command: str) -> Plan:
@@ -147,8 +174,8 @@ def _words(application: Application, made: Plan, wanted: str, seen: Seen) -> Ite
         if old != made.former and wanted != "same":
             yield f"{hosts} had missed a release: lvs.ha_web.site returns excluded servers to the pool."
     for host in made.working:
-        if host not in made.switching and seen[host]["differs"]:
-            yield f"{made.name}: {', '.join(seen[host]['differs'])} updated on {host}"
+        if host not in made.switching and _differs(seen, host):
+            yield f"{made.name}: {', '.join(_differs(seen, host))} updated on {host}"
     for move in made.moves:
         yield f"{made.name}: the files of {move.source} are copied to {move.target}"
     for place in dict.fromkeys(place for host in made.working for place in seen[host]["filled"]):
@@ -157,6 +184,6 @@ def _words(application: Application, made: Plan, wanted: str, seen: Seen) -> Ite
         yield f"{made.name}: {made.release} is already live"
     if wanted == "former":
         places = ", ".join(["the database", *application.links])
-        yield f"NOT UNDONE: what {made.former} has changed in {places}."
+        yield f"NOT UNDONE: what {made.former} has changed in {places}. {application.not_undone}".strip()
         if application.files:
             yield f"Written from the current inventory: {', '.join(application.files)}."

@@ -14,14 +14,16 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import IO, NamedTuple
 
-from ...module_utils._application.model import MARK, Application, ReleaseError, is_below
+from ...module_utils._application.model import MARK, PAGES, Application, ReleaseError, is_below
 from .._application.declaration import is_git
 from .._fields import masked
 from . import archives, git
 from .limits import BLOCK, Tally
 
 # What version control and desktops leave among the files.
-_LITTER = re.compile(rf"\.(git|hg|svn|DS_Store|_.*)|__MACOSX|Thumbs\.db|desktop\.ini|{re.escape(MARK)}")
+_LITTER = re.compile(
+    rf"\.(git|hg|svn|DS_Store|_.*)|__MACOSX|Thumbs\.db|desktop\.ini|{re.escape(MARK)}|{re.escape(PAGES)}"
+)
 _ENDING = re.compile(r"(\.(tar|tgz|tbz2|txz|gz|bz2|xz|zip|git))+$", re.IGNORECASE)
 # What a repository holds in the place of a file that Git LFS keeps.
 _LFS_POINTER = re.compile(
@@ -93,7 +95,7 @@ def _below(folder: str, tally: Tally, found: list[os.DirEntry[str]]) -> list[os.
 
 def _entries(application: Application, top: Path, tally: Tally) -> Iterator[tarfile.TarInfo]:
     """All is root's, and everybody may read it."""
-    replaced = [*application.shared, *application.local, *application.files]
+    replaced = application.paths
     below, now = _below(str(top), tally, []), int(time.time())
     for one in below:
         tally.add(one.stat(follow_symlinks=False).st_size if one.is_file(follow_symlinks=False) else 0, entries=0)

@@ -647,6 +647,16 @@ class Bounds:
 
 
 @dataclass(frozen=True)
+class Entrance:
+    """Where visitors reach an application. The address is empty if no virtual service leads to it."""
+
+    url: str
+    address: str
+    port: int
+    tls: bool
+
+
+@dataclass(frozen=True)
 class Topology:
     directors: list[Director]
     nodes: dict[str, Node]
@@ -676,6 +686,8 @@ class Topology:
     groups: dict[str, list[str]]
     database: Database = field(default_factory=Database)
     replicated_storage: ReplicatedStorage = field(default_factory=ReplicatedStorage)
+    # Internal.
+    applications: dict[str, Entrance] = field(default_factory=dict)
     # What the cluster would not survive, a sentence for each host or server.
     single_points: dict[str, str] = field(default_factory=dict)
     # Empty for the only one of an inventory.

@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
+- name: Hash passwords
+  ansible.builtin.import_tasks: hash_passwords.yml
+
 - name: Audit Apache
   lvs.ha_web.ensure:
     steps: "{{ __apache_steps }}"

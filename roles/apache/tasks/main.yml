@@ -4,6 +4,9 @@
 - name: Run Apache's preflight checks
   ansible.builtin.import_tasks: preflight.yml
 
+- name: Hash passwords
+  ansible.builtin.import_tasks: hash_passwords.yml
+
 - name: Install, configure and run Apache
   lvs.ha_web.ensure:
     role: "{{ __apache_role }}"

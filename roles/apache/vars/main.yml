@@ -4,6 +4,12 @@
 __apache_steps:
   # ssl-cert generates a certificate for the host.
   - apt: {name: [apache2, ssl-cert]}
+  - file: {path: /etc/apache2/ha-web-users, state: directory}
+    present: "{{ __apache_config.logins | length > 0 }}"
+    purge: "*"
+  - template: {src: users.j2, dest: "{item}", group: www-data, mode: "0640"}
+    each: "{{ __apache_config.logins | map(attribute='file') | unique }}"
+    secret: true
   - template: {src: apache2.conf.j2, dest: /etc/apache2/apache2.conf, validate: /usr/sbin/apache2ctl -t -f %s}
     read_by: apache2
   - systemd_service: {name: apache2, state: started, enabled: true}

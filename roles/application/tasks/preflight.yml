@@ -6,7 +6,7 @@
 
 - name: Choose the releases, and read their sources
   lvs.ha_web.release_plan:
-    applications: "{{ __application_config.chosen }}"
+    applications: "{{ __application_config.with_sources }}"
     answers: "{{ __application_answers }}"
     hosts: "{{ __application_hosts }}"
     absent: "{{ ha_web_topology.groups.web | reject('in', __application_hosts) }}"

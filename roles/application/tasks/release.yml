@@ -19,11 +19,21 @@
       applications: "{{ __application_config.chosen }}"
       plan: "{{ __application_plan }}"
   block:
+    - name: Read the application's secret, or generate it
+      lvs.ha_web.release:
+        step: secret
+      delegate_to: "{{ __application_plan.secret_holder or inventory_hostname }}"
+      register: __application_secret
+      changed_when: false
+      no_log: true
+      when: __application_leads and __application_plan.secret_holder != ''
+
     - name: Unpack and warm up {{ __application_plan.release }}
       lvs.ha_web.release:
         step: prepare
         archive: "{{ __application_plan.archive if inventory_hostname in __application_plan.lacking else '' }}"
         leads: "{{ __application_leads }}"
+        secret: "{{ __application_leader['__application_secret'].secret | default('') }}"
       register: __application_prepared
       failed_when: false
       when: inventory_hostname in __application_plan.working
@@ -38,14 +48,19 @@
     - name: Choose a leader
       ansible.builtin.import_tasks: choose_leader.yml
 
-    - name: Run the application's one-time command
+    - name: Run the application's one-time commands
       lvs.ha_web.release:
         step: once
       register: __application_ran
       failed_when: false
       when:
-        - __application_leads and __application_plan.command != ''
+        - __application_leads and (__application_plan.command != '' or __application_plan.install)
         - not __application_unprepared and not __application_not_held
+
+    - name: Show what the rollback cannot undo
+      ansible.builtin.debug:
+        msg: "{{ __application_ran.output.splitlines() | select('match', 'NOT UNDONE') | join(' ') }}"
+      when: "'NOT UNDONE' in __application_ran.output | default('')"
 
     - name: Collect failures, and schedule the switch
       ansible.builtin.set_fact:
@@ -84,18 +99,9 @@
 - name: Choose a leader
   ansible.builtin.import_tasks: choose_leader.yml
 
-# Also when they return, until they have been given the release.
 - name: Keep servers that missed the release out of the pool
-  lvs.ha_web.real_server:
-    name: "{{ item[0] }}"
-    state: updating
-    virtual_services: "{{ ha_web_topology.virtual_services }}"
-  delegate_to: "{{ item[1] }}"
-  loop: "{{ ha_web_topology.groups.web | reject('in', ansible_play_hosts)
-    | product(ha_web_topology.groups.directors) }}"
-  register: __application_kept_out
-  ignore_unreachable: true
-  when: __application_leads and application_release != 'same'
+  ansible.builtin.import_tasks: keep_out.yml
+  when: application_release != 'same'
 
 - name: Record which servers became unreachable, and which left the pool
   ansible.builtin.set_fact:

@@ -85,6 +85,7 @@ __nfs_role:
     - /etc/systemd/system/ha-web-storage.service
     - {path: /etc/systemd/system/*.mount, holding: "{{ __nfs_mark }}"}
     - "{{ __nfs_unhealthy }}"
+    - "{{ __nfs_client.away_files }}*"
     - "{{ __nfs_figures }}"
   directories: "{{ nfs_mounts | map(attribute='path') + (['/srv/ha-web'] if nfs_exports else []) }}"
   # Of the packages, which leave them behind.

@@ -10,9 +10,7 @@ from contextlib import suppress
 from functools import partial
 from typing import Any
 
-from ....module_utils._application.model import Application
 from ....module_utils._galera.layout import CLIENT_PORT, MEMBER_PORTS, TRACK_FILE
-from ..._application import declaration as applications
 from ..._application.derived import database_doubts
 from ..._fields import Problems, ip, quote, with_port
 from ..declared.declaration import Declaration
@@ -50,7 +48,7 @@ def read(reader: Reader, declared: Declaration) -> None:
     meant = group or [host for name in similar_groups(declared.other_groups) for host in inventory.groups[name]]
     hosts = [*declared.directors, *declared.web, *meant]
     shared = partial(reader.shared, hosts=hosts)
-    database, written = declared.database, _applications(reader, declared)
+    database, written = declared.database, declared.applications
     needing = [one for one in written if one.database]
 
     def noting(variable: str, reads: Callable[[Any], Any]) -> Any:
@@ -91,10 +89,6 @@ def _quietly(reader: Reader, declared: Declaration, variable: str) -> Any:
             if (value := reader.inventory.read(host, variable)) is not None:
                 return value
     return None
-
-
-def _applications(reader: Reader, declared: Declaration) -> list[Application]:
-    return [one for one in applications.read(Problems(), _quietly(reader, declared, applications.VARIABLE)) if one.name]
 
 
 def _address(reader: Reader, host: str) -> str:

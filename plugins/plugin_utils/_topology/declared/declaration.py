@@ -7,7 +7,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
+from typing import Any
 
+from ....module_utils._application.model import Application
 from ..database.declared import DeclaredDatabase
 from ..model import FailoverMail, LvsTimeouts, NotifyFifo, Script, SyncDaemon, TrackFile, TrackProcess, Vip, family
 from ..storage.declared import DeclaredShare
@@ -45,6 +47,9 @@ class Declaration:
     priorities: dict[str, int] = field(default_factory=dict)
     services: list[DeclaredService] = field(default_factory=list)
     # By host, where its nginx speaks TLS.
+    applications: list[Application] = field(default_factory=list)
+    # nginx_sites of the first web server, unchecked.
+    sites: Any = None
     tls_ports: dict[str, set[int]] = field(default_factory=dict)
     # Whether the user declares the directors' routers, or there is one for each address family.
     routers_declared: bool = False

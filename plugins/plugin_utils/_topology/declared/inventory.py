@@ -15,7 +15,8 @@ from functools import partial
 from typing import Any
 
 from ....module_utils._problems import Problem
-from ..._fields import PORTS, Entry, Problems, address_remedy, ip, quote, with_port
+from ..._application import declaration as applications
+from ..._fields import PORTS, Entry, Problems, address_remedy, ip, quote, whole, with_port
 from ..._nginx.sites import tls_ports
 from ..model import family
 from ..tiers import INVENTORY_GROUPS
@@ -115,10 +116,13 @@ class Reader:
             declared.priorities[name] = self._priority(name, place)
         vip = self._vip()
         declared.written_vip = with_port(vip or "")[0]
-        declared.services = self._services(vip)
+        declared.sites = self._as_written(declared.web[0], "nginx_sites") if declared.web else None
+        declared.services = self._services(vip, declared)
         declared.tls_ports = self._tls_ports(declared)
         declared.nat_gateways = read_gateways(self.found, self.shared("ha_web_nat_gateway"))
         declared.eaccelerator_port = self._integer("ha_web_eaccelerator_port", (0, PORTS[1]), 0, declared.web)
+        written = applications.read(self.found, self.shared(applications.VARIABLE))
+        declared.applications = [one for one in written if one.name]
         for read in tiers:
             read(self, declared)
         self._routers(declared)
@@ -257,7 +261,7 @@ class Reader:
             return ""
         return address
 
-    def _services(self, vip: str | None) -> list[DeclaredService]:
+    def _services(self, vip: str | None, cluster: Declaration) -> list[DeclaredService]:
         declared = self.shared("ha_web_virtual_services")
         found = self.found
         if declared is None:
@@ -274,7 +278,7 @@ class Reader:
                 )
             if any(variable == "ha_web_virtual_services" for variable, _reason in self._unreadable):
                 return []
-            return [read_service(found, "ha_web_vip", {"name": "web"}, vip or "", self.hosts)]
+            return [read_service(found, "ha_web_vip", self._short_form(vip, cluster), vip or "", self.hosts)]
         if not isinstance(declared, list) or not declared:
             found.add(
                 "ha_web_virtual_services",
@@ -293,15 +297,27 @@ class Reader:
                 found.add(item, "not a service.", "Write {name: ..., address: ..., ports: [...]}.")
         return services
 
+    def _short_form(self, vip: str | None, declared: Declaration) -> dict[str, Any]:
+        """Its service has the ports of sites with TLS too, unless the inventory opens them in another way."""
+        port = with_port(vip or "")[1]
+        if port == 0 or not declared.sites or self.inventory.has(declared.web[0], "nginx_listeners"):
+            return {"name": "web"}
+        extra = self._as_written(declared.web[0], "nginx_extra_ports") or []
+        more = tls_ports(declared.sites) - {port or 80, *map(whole, extra)} if isinstance(extra, list) else set()
+        return {"name": "web", **({"ports": [port or 80, *sorted(more)]} if more else {})}
+
+    def _as_written(self, host: str, variable: str) -> Any:
+        """A role's variable may need facts, which nobody has yet: then it is taken as it is written."""
+        try:
+            return self.inventory.read(host, variable)
+        except UnreadableError as error:
+            return error.written
+
     def _tls_ports(self, declared: Declaration) -> dict[str, set[int]]:
-        """Sites may need facts, which nobody has yet: then they are taken as they are written."""
         found: dict[str, set[int]] = {}
         last, ports = None, set[int]()
         for name in dict.fromkeys(server.name for server in declared.real_servers()):
-            try:
-                sites = self.inventory.read(name, "nginx_sites") if name in declared.hosts else None
-            except UnreadableError as error:
-                sites = error.written
+            sites = self._as_written(name, "nginx_sites") if name in declared.hosts else None
             if sites is not None:
                 # Mostly all hosts have the same.
                 last, ports = sites, ports if sites is last else tls_ports(sites)

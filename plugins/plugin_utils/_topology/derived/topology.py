@@ -11,6 +11,7 @@ from ..declared.declaration import Declaration
 from ..declared.services import DeclaredService
 from ..model import Bounds, Director, Monitor, Peer, Topology, endpoint
 from ..tiers import TIERS
+from .entrances import entrances
 from .handover import handover
 from .nodes import all_nodes
 from .openings import OpenPorts, openings
@@ -71,6 +72,7 @@ def derive(declared: Declaration, tiers: Sequence[OpenPorts]) -> Topology:
         warnings=list(warnings(declared)),
         tiers=list(TIERS.values()),
         groups=_groups(declared),
+        applications=dict(entrances(declared, offered)),
     )
     # What a node must know follows from all the rest.
     topology.nodes.update(all_nodes(declared, topology, offered, openings(declared, topology, offered, tiers)))

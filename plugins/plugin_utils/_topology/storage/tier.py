@@ -29,7 +29,7 @@ def read(reader: Reader, declared: Declaration) -> None:
     hosts = [*declared.groups["storage"], *declared.groups[REPLICATED]]
     root = read_root(found, reader.shared("ha_web_storage_root"))
     shares = reader.shared("ha_web_shares")
-    wanted = reader.shared("ha_web_applications")
+    wanted = declared.applications
     shares = applications.shares(found, wanted, shares, bool(hosts), _pools(inventory, declared) if wanted else ())
     declared.share_root = root
     declared.shares = list(read_shares(found, shares, root, declared.groups, reader.hosts))

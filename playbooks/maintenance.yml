@@ -1,0 +1,56 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+# Has all web servers answer with a maintenance page and status 503, or ends that: docs/applications.md.
+#   application  names, with commas between them
+#   state        on or off
+#   message      a text for the page
+#   page         in its place, an HTML file on the controller
+---
+- name: Validate the topology
+  ansible.builtin.import_playbook: plays/topology.yml
+  vars:
+    works_on: "{{ ha_web_topology.groups.web }}"
+
+- name: Switch maintenance
+  hosts: "{{ ['web'] | select('in', groups) }}"
+  gather_facts: false
+  vars_files: [vars/applications.yml]
+  vars:
+    application_names: "{{ __chosen }}"
+    maintenance_state: "{{ state | default('') | string | lower }}"
+    maintenance_on: "{{ maintenance_state in ('on', 'true', 'yes') }}"
+    maintenance_file: "{{ page | default('') | lvs.ha_web.controller_path }}"
+    maintenance_page: "{{ lookup('ansible.builtin.file', maintenance_file) if maintenance_file is file
+      else lookup('ansible.builtin.template', 'maintenance.html.j2') }}"
+  tasks:
+    - name: Check the arguments
+      ansible.builtin.import_tasks: tasks/check_application_arguments.yml
+      vars:
+        rules:
+          - broken: "{{ application is not defined and __known | length > 1 }}"
+            words: "Say which of {{ __known | join(', ') }}: -e application=NAME."
+          - broken: "{{ not maintenance_on and maintenance_state not in ('off', 'false', 'no') }}"
+            words: Say -e state=on or -e state=off.
+          - broken: "{{ page is defined and maintenance_file is not file }}"
+            words: "page: there is no file {{ maintenance_file }}. Correct the path."
+          - broken: "{{ maintenance_page is search('[\\x00\\udc80-\\udcff]') }}"
+            words: The page is not text in UTF-8. Save it in that encoding.
+          - broken: "{{ not 0 < maintenance_page | length <= 500000 }}"
+            words: The page is empty, or has more than 500,000 characters. Name another.
+          - broken: "{{ __missing }}"
+            words: The limit leaves out {{ __missing }}, and all web servers switch together. Run it without.
+
+    - name: Switch maintenance on all servers
+      ansible.builtin.include_role:
+        name: lvs.ha_web.application
+        tasks_from: maintenance
+      vars:
+        __application_page: "{{ maintenance_page if maintenance_on else '' }}"
+
+    - name: Show the result
+      ansible.builtin.debug:
+        msg: >-
+          {{ __chosen | join(', ') }}: maintenance is {{ maintenance_on | ternary('on', 'off') }}.
+          {{- __missing and ' NOT DONE: ' ~ __missing ~ '. It stays out of the pool. When it is back, run
+          lvs.ha_web.site --tags application.' }}
+      run_once: true

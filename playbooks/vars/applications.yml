@@ -1,0 +1,7 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+# Of the playbooks that take -e application=NAME.
+---
+__known: "{{ ha_web_topology.applications | list }}"
+__chosen: "{{ application | default(__known) | string | regex_findall('[\\w.-]+') }}"
+__missing: "{{ ha_web_topology.groups.web | reject('in', ansible_play_hosts) | join(', ') }}"

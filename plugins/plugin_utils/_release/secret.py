@@ -1,0 +1,47 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Where the servers that lack an application's secret get it from. A new one is made only where none can exist."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from ...module_utils._application.model import Application, ReleaseError
+from .plan import Plan, Seen
+
+
+def with_secret(made: Plan, application: Application, seen: Mapping[str, Seen], former: Sequence[str]) -> Plan:
+    """``seen`` is by application. A new one takes over the secret of its ``former`` name."""
+    own = seen[application.name]
+    if not application.secrets:
+        return made
+    if len({said["secret"] for said in own.values()} - {""}) > 1:
+        listed = ", ".join(f"{host} has {said['secret']}" for host, said in own.items() if said["secret"])
+        raise ReleaseError(
+            f"its servers have different secrets: {listed}. Keep {application.home}/secret on those whose data is "
+            "right, and move it away on the others."
+        )
+    if all(own[host]["secret"] for host in made.working):
+        return made
+    holders = ((host, name) for name in (made.name, *former) for host, said in seen[name].items() if said["secret"])
+    holder, name = next(holders, (made.working[0], ""))
+    return replace(made, secret_holder=holder, secret_of=name)
+
+
+def former_names(applications: Sequence[Application], seen: Mapping[str, Seen]) -> dict[str, list[str]]:
+    """Return for a new application with secrets the one that leaves in the same run: it may have been renamed."""
+
+    def has(name: str, key: str) -> bool:
+        return any(said[key] for said in seen[name].values())
+
+    going = [name for name in sorted(seen.keys() - {one.name for one in applications}) if has(name, "in_service")]
+    going = [name for name in going if has(name, "secret")]
+    coming = [one.name for one in applications if one.secrets and not has(one.name, "secret")]
+    coming = [name for name in coming if not has(name, "in_service")]
+    if going and coming and len(going + coming) > 2:
+        raise ReleaseError(
+            f"it is not clear whether {', '.join(coming)} must keep the secrets of {', '.join(going)}. Rename one "
+            "application in a run; add and remove others in runs of their own."
+        )
+    return dict.fromkeys(coming, going)

@@ -1,0 +1,30 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+- name: Read the releases on all web servers
+  ansible.builtin.import_tasks: inspect.yml
+
+- name: Run the command on servers that have the newest release
+  vars:
+    serials: "{{ __application_answers | selectattr('seen', 'defined') | map(attribute='seen') | map('dict2items')
+      | flatten | selectattr('key', 'in', application_names) | map(attribute='value.serial') }}"
+    newest: "{{ __application_hosts | zip(serials) | selectattr('1', 'eq', serials | max) | map('first') }}"
+  when: __application_run.everywhere or inventory_hostname == newest | first | default(__application_first)
+  block:
+    - name: Fail if the server has missed a release
+      ansible.builtin.fail:
+        msg: "{{ inventory_hostname }} has missed a release. Run lvs.ha_web.site --tags application first."
+      when: inventory_hostname not in newest
+
+    - name: Run the command
+      lvs.ha_web.live_release:
+        operation: "{{ __application_run.operation }}"
+        applications: "{{ __application_config.chosen }}"
+        command: "{{ __application_run.command }}"
+        timeout: "{{ __application_run.timeout }}"
+      register: __application_output
+
+- name: Show its output
+  ansible.builtin.debug:
+    msg: "{{ __application_output.applications[0].output | lvs.ha_web.readable }}"
+  when: __application_output is not skipped
