@@ -5,7 +5,7 @@ SHELL := /bin/bash
 .DEFAULT_GOAL := help
 .PHONY: help venv up proof kills rehearse status shell down engine-up engine-down engine-status \
         readmes docs lint unit page-test sanity ee-test engine-test integration \
-        bench bench-ipvs bench-topology bench-faults bench-web bench-balancer bench-php \
+        bench bench-ipvs bench-topology bench-faults bench-web bench-balancer bench-php bench-pages \
         molecule molecule-all again soak test newcomer release clean-cache
 LAB := PYTHONPATH=tests .venv/bin/python -m lab
 # Those tests also look at pages in a browser.
@@ -121,6 +121,9 @@ bench-balancer: venv ## what LVS costs beside HAProxy, on the cluster of make up
 bench-php: venv ## what the opcode cache gains and costs, as ratios (6 minutes)
 	@$(LAB) run molecule converge -s web
 	@PYTHONPATH=tests .venv/bin/python -m lab.bench.php --inventory molecule/web/inventory --out build/bench-php
+
+bench-pages: venv ## WordPress through the VIP, with and without its cache, beside Debian's nginx and PHP-FPM (12 minutes)
+	@$(LAB) run .venv/bin/python -m lab.bench.pages --inventory tests/lab/bench/wordpress --out build/bench-pages
 
 molecule: venv ## one scenario: make molecule SCENARIO=default
 	@rm -f $(FAILED); $(LAB) run molecule test -s $(SCENARIO) || { cat $(FAILED) 2>/dev/null; exit 1; }

@@ -32,7 +32,7 @@ LAB = {
     "lab_subnet": f"{NET}0/24",
     "lab_image": "stack",
     "lab_volumes": ["/srv/ha-web/exports"],
-    "lab_blog_password": "from your vault",
+    "mariadb_settings": {"innodb_buffer_pool_size": "64M"},
     "packages_cache_valid_time": 31536000,
     "ha_web_advert_interval": 1,
     "ha_web_reload_in_turn": False,
@@ -60,14 +60,12 @@ def desk() -> Iterator[Desk]:
     shutil.rmtree(FOLDER, ignore_errors=True)
     (FOLDER / "inventory/group_vars").mkdir(parents=True)
     (FOLDER / "inventory/hosts.yml").write_text(INVENTORY)
-    addresses = [*re.findall(r"(\w+): {ansible_host: ([\d.]+)}", INVENTORY), ("db1", f"{NET}41")]
+    addresses = re.findall(r"(\w+): {ansible_host: ([\d.]+)}", INVENTORY)
     hosts = {name: {"ansible_host": f"ha-web-blog-{name}", "ha_web_address": address} for name, address in addresses}
-    more = {"all": {"hosts": hosts, "vars": LAB, "children": {"outside": {"hosts": {"db1": None}}}}}
+    more = {"all": {"hosts": hosts, "vars": LAB}}
     (FOLDER / "inventory/lab.json").write_text(json.dumps(more))
-    tasks = [{"import_tasks": str(REPO / "tests/soak/own_database.yml")}]
-    (FOLDER / "database.yml").write_text(json.dumps([{"hosts": "db1", "gather_facts": False, "tasks": tasks}]))
     made = Desk(FOLDER)
-    for one in (SHARED / "destroy.yml", SHARED / "create.yml", FOLDER / "database.yml"):
+    for one in (SHARED / "destroy.yml", SHARED / "create.yml"):
         playbook.output(made.cluster.engine, made.inventory, one)
     yield made
     playbook.output(made.cluster.engine, made.inventory, SHARED / "destroy.yml")
@@ -100,8 +98,8 @@ def test_wordpress_from_nothing(desk: Desk) -> None:
     shutil.copy(applications.archive("wordpress", "bookworm"), FOLDER / "wordpress.tar.gz")
     desk.run("site", "--check", "--tags=application", "-e", json.dumps({"ha_web_applications": [blog()]}))
     typed(desk, FIRST)
-    for act in (["install"], ["post", "Hello"], ["upload", "a.pdf", "1"]):
-        cluster.python("db1", REPO / "molecule/web/files/editor.py", url, "of the editor", *act)
+    for act in (["post", "Hello"], ["upload", "a.pdf", "1"]):
+        cluster.python("db1", REPO / "molecule/web/files/editor.py", url, "from your vault", *act)
     old = version()
     shutil.copy(applications.archive("wordpress", "trixie"), FOLDER / "wordpress.tar.gz")
     forth, back = LATER.splitlines()

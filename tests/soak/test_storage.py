@@ -12,6 +12,7 @@ import re
 import shutil
 
 import pytest
+import yaml
 from lab import playbook
 from lab.measure import locks
 from lab.measure.monitor import OPERATOR
@@ -40,6 +41,8 @@ MOVE = ("--tags=nfs,php,firewall", "--limit=web:storage")
 
 def declare(shared, uploads, *more, **variables):
     variables["ha_web_shares"] = [{"name": "shared", **shared}, {**UPLOADS, **uploads}, *more]
+    scenario = yaml.safe_load((FOLDER / "inventory/group_vars/all/blog.yml").read_text())
+    variables["ha_web_applications"] = scenario["ha_web_applications"][:1]
     (FOLDER / "inventory/group_vars/all/storage.json").write_text(json.dumps(variables))
     pools = [{"name": name} for name in ("www", "api", "blog")]
     php = {"php_sessions": {"store": "shared"}, "php_pools": pools}
@@ -56,7 +59,6 @@ def desk():
     destroy, create = (REPO / f"molecule/shared/{name}.yml" for name in ("destroy", "create"))
     for one in (destroy, create, HERE / "others.yml", REPO / "molecule/web/prepare.yml", "lvs.ha_web.site"):
         playbook.output(made.cluster.engine, made.inventory, one)
-    made.cluster.python("client", *EDITOR, "install")
     yield made
     playbook.output(made.cluster.engine, made.inventory, destroy)
 

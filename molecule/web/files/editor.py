@@ -2,7 +2,6 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 """Somebody who writes on a WordPress, with a browser's requests:
 
-    python3 editor.py URL PASSWORD install          makes the site, and links by the titles of posts
     python3 editor.py URL PASSWORD post TITLE       prints the post's address
     python3 editor.py URL PASSWORD upload NAME MIB  prints the file's address
     python3 editor.py URL PASSWORD write SECONDS    logs in once and writes a post every 5 s, until SIGTERM ends it;
@@ -42,19 +41,6 @@ class Editor:
         https = urllib.request.HTTPSHandler(context=ssl._create_unverified_context())
         jar = urllib.request.HTTPCookieProcessor(http.cookiejar.CookieJar())
         self._browser = urllib.request.build_opener(https, jar)
-
-    def install(self) -> None:
-        self._send(
-            "/wp-admin/install.php?step=2",
-            *(("weblog_title", "Lab"), ("user_name", USER), ("admin_email", "editor@example.test")),
-            *(("admin_password", self._password), ("admin_password2", self._password), ("pw_weak", "on")),
-        )
-        self.login()
-        page = self.get("/wp-admin/options-permalink.php")
-        nonce = re.search(r'name="_wpnonce" value="([^"]+)"', page)
-        assert nonce, page
-        choice = ("selection", "/%postname%/"), ("permalink_structure", "/%postname%/")
-        self._send("/wp-admin/options-permalink.php", ("_wpnonce", nonce[1]), *choice, ("submit", "Save"))
 
     def login(self) -> None:
         self.get("/wp-login.php")
@@ -100,8 +86,6 @@ def main() -> None:
     """Do what the arguments say."""
     url, password, what, *more = sys.argv[1:]
     editor = Editor(url, password)
-    if what == "install":
-        return editor.install()
     editor.login()
     if what == "post":
         print(editor.post(more[0]))
@@ -111,7 +95,6 @@ def main() -> None:
         repeat(lambda number: {"post": editor.post(f"note {number}")}, 5, float(more[0]))
     if what == "read":
         repeat(lambda number: editor.read("/wp-admin/edit.php" if number % 2 else "/"), 3, float(more[0]))
-    return None
 
 
 def repeat(act: Callable[[int], dict[str, object]], every: float, seconds: float) -> None:

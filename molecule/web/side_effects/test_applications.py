@@ -15,9 +15,11 @@ import pytest
 from lab import playbook
 from lab.cluster import Cluster
 from lab.measure.load import COLD_PAGE_S, Load
+from lab.measure.visitor import Visitor
 from lab.node_program import NodeProgram
 from lab.report import wait_for
 from lab.settings import REPO, SOAK
+from lab.tools import applications
 
 SITE = REPO / "playbooks/site.yml"
 DEPLOY = REPO / "playbooks/deploy.yml"
@@ -26,7 +28,8 @@ NEWER = "--extra-vars=lab_blog_source=build/wordpress/trixie.tar.gz"
 EDITOR = Path(__file__).parents[1] / "files/editor.py"
 PASSWORD = "of the editor"
 NAME = "blog.example.test"
-PAGE, FILE = "/", "/wp-includes/css/dashicons.min.css"
+PAGE, FILE = "/sample-page/", "/wp-includes/css/dashicons.min.css"
+GENERATOR = r'content="WordPress ([0-9.]+)'
 # What WordPress writes itself when its links are changed, and what people add.
 HTACCESS = """
 RewriteEngine On
@@ -43,7 +46,7 @@ again = pytest.mark.parametrize("run", range(5 if SOAK else 1))
 
 
 class Visitors:
-    """Readers of the first page and of a file, each request on a new connection."""
+    """Readers of a page and of a file, each request on a new connection."""
 
     def __init__(self, cluster: Cluster, pages: float, patience: float) -> None:
         # A page takes an eighth of a second of the engine's one processor, which also runs the playbook.
@@ -178,7 +181,7 @@ def read_on(pages: list[str]) -> None:
 
 
 def deploy(cluster: Cluster, *arguments: str) -> str:
-    said = playbook.output(cluster.engine, cluster.inventory, DEPLOY, *arguments)
+    said = playbook.output(cluster.engine, cluster.inventory, DEPLOY, "--extra-vars=application=blog", *arguments)
     moments = [float(cluster.run(node, f"stat --format=%.3Z {HOME}/current")) for node in cluster.web]
     print(f"all have switched within {max(moments) - min(moments):.3f} s")
     # Only soaks have the machine for themselves.
@@ -190,11 +193,13 @@ def test_release(cluster: Cluster) -> None:
     """In soaks also the way back. Else the server that enters later must get a release that is not the inventory's."""
     if "trixie" in serving(cluster):
         deploy(cluster, "--extra-vars=back=true")
-    old = schema(cluster)
+    old, stranger = schema(cluster), Visitor(cluster, f"https://{NAME}")
+    cached = {one.find(GENERATOR) for one in stranger.everywhere()}
     with unnoticed(cluster) as pages:
         deploy(cluster, NEWER)
         assert set(serving(cluster)) == {"trixie"}
         assert schema(cluster) > old
+        assert cached.isdisjoint(one.find(GENERATOR) for one in stranger.everywhere())
         if SOAK:
             read_on(pages)
             assert "NOT UNDONE" in deploy(cluster, "--extra-vars=back=true")
@@ -202,6 +207,25 @@ def test_release(cluster: Cluster) -> None:
     versions = [one for one, _pages in groupby(json.loads(page)["versions"] for page in pages)]
     assert all(len(one) == 1 for one in versions), versions
     assert len(versions) == 3 if SOAK else versions[0] != versions[-1]
+
+
+def test_release_during_maintenance_and_back(cluster: Cluster, tmp_path: Path) -> None:
+    def run(name: str, **given: object) -> str:
+        arguments = f"--extra-vars={json.dumps({'application': 'notes', **given})}"
+        return playbook.output(cluster.engine, cluster.inventory, f"lvs.ha_web.{name}", arguments)
+
+    source, stranger = (
+        applications.unpacked("dokuwiki", tmp_path / "new"),
+        Visitor(cluster, "http://notes.example.test"),
+    )
+    (source / "new.php").write_text("<?php require 'inc/init.php'; echo $conf['title'];")
+    run("maintenance", state="on")
+    assert "NOT VERIFIED: notes is in maintenance" in run("deploy", lab_notes_source=str(source))
+    assert {(one.status, "Down for maintenance" in one.text) for one in stranger.everywhere()} == {(503, True)}
+    run("maintenance", state="off")
+    assert {one.text for one in stranger.everywhere("/new.php")} == {"notes"}
+    assert "status 200, asked from client" in run("deploy", back=True)
+    assert stranger.statuses("/new.php") == {404}
 
 
 @pytest.mark.soak

@@ -87,7 +87,7 @@ class Traffic:
     def __init__(self, cluster: Cluster) -> None:
         self.free = Load(cluster, FREE, RATE)
         self.static = Asking(cluster, STATIC, 10)
-        self.blog = Load(cluster, "/", 0.5, 15 if SOAK else COLD_PAGE_S, host="blog.example.test")
+        self.blog = Load(cluster, "/sample-page/", 0.5, 15 if SOAK else COLD_PAGE_S, host="blog.example.test")
         # Each holds a worker of PHP until the share is detached, and the pools of the scenario are small.
         self.needy = Asking(cluster, NEEDY, 1 if SOAK else 0.5)
 

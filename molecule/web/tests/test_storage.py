@@ -17,7 +17,7 @@ from lab.report import wait_for
 
 testinfra_hosts = ["ansible://web", "ansible://storage"]
 
-SHARES = ["blog-wp-content-uploads", "shared"]
+SHARES = ["blog-wp-content-uploads", "notes-conf-local", "notes-data", "shared"]
 SHARE = "/srv/ha-web/shared"
 LOCK = Path(__file__).parents[1] / "files/lock.py"
 COMMANDS = {

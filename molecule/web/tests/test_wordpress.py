@@ -1,23 +1,19 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""WordPress on all web servers: made, written on and read through the VIP, over HTTP and TLS."""
+"""WordPress on all web servers: written on and read through the VIP, over HTTP and TLS."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
-import pytest
 from lab.cluster import Cluster
+from lab.measure.authors import WordPress
+from lab.measure.visitor import Visitor
 
 EDITOR = Path(__file__).parents[1] / "files/editor.py"
 PASSWORD = "of the editor"
 NAME = "blog.example.test"
 ASK = f"curl --silent --show-error --max-time 20 --insecure --header 'Host: {NAME}'"
-
-
-@pytest.fixture(scope="module", autouse=True)
-def site(cluster: Cluster) -> None:
-    cluster.python(cluster.client, EDITOR, f"https://{NAME}", PASSWORD, "install")
 
 
 def test_post_is_there_on_every_server(cluster: Cluster) -> None:
@@ -42,6 +38,16 @@ def test_upload_of_30_mib_is_there_on_every_server(cluster: Cluster) -> None:
         cluster.client, f"{ASK} --output /dev/null --write-out '%{{size_download}}' https://{NAME}{path}"
     )
     assert int(size) > 30 << 20
+
+
+def test_only_strangers_get_cached_pages(cluster: Cluster) -> None:
+    editor, stranger = WordPress(cluster, f"https://{NAME}"), Visitor(cluster, f"https://{NAME}")
+    editor.log_in("editor", PASSWORD)
+    post = editor.save("For the cache")
+    for visitor, state in ((editor, "BYPASS"), (stranger, "MISS"), (stranger, "HIT"), (editor, "BYPASS")):
+        seen = {(one.headers["x-cache"], editor.GREETING in one.text) for one in visitor.everywhere(post)}
+        assert seen == {(state, visitor is editor)}
+    assert stranger.statuses("/wp-admin/install.php") == {403}
 
 
 def test_editors_wait_at_the_gate_and_readers_do_not(cluster: Cluster) -> None:

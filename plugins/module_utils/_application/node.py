@@ -294,7 +294,10 @@ class Node:
         """Let no cache outlive a change of these paths of the live release, whose links were ``former``."""
         application, release = self._application, self.serving()
         if may_run and self._commands.each_is_due(release):
-            self._commands.hook("each", release)
+            try:
+                self._commands.hook("each", release)
+            except ReleaseError as error:
+                raise ReleaseError(f"the live release has its new files and folders, but {error}") from None
             changed = [*changed, _EACH, *application.writable]
         if changed:
             left = [former[path] for path in changed if path in former]

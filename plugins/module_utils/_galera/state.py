@@ -154,7 +154,8 @@ def recovered_position() -> dict[str, Any]:
 def tables() -> dict[str, list[str]]:
     """Return those that Galera does not replicate, and those without a key, which it replicates slowly."""
     own = f"FROM information_schema.tables WHERE table_type = 'BASE TABLE' AND table_schema NOT IN ({_SYSTEM})"
-    keyed = "SELECT table_schema, table_name FROM information_schema.statistics WHERE index_name = 'PRIMARY'"
+    # A unique key without NULL serves as one.
+    keyed = "SELECT table_schema, table_name FROM information_schema.columns WHERE column_key = 'PRI'"
     name = "SELECT CONCAT(table_schema, '.', table_name)"
     return {
         "unreplicated": sorted(row[0] for row in query(f"{name} {own} AND engine <> 'InnoDB'")),

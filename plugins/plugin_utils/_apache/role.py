@@ -4,9 +4,12 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, replace
+from functools import partial
 from hashlib import sha256
+from operator import itemgetter
 from typing import Any
 
 from ...module_utils._application.model import Application
@@ -67,13 +70,18 @@ def apache_configuration(values: Mapping[str, Any]) -> dict[str, Any]:
 
 def _guarded(host: VirtualHost, application: Application) -> VirtualHost:
     """Add an application's rules. Each ``adds`` to all that come before it, where a virtual host's replaces them."""
-    own = [{**rule, "adds": True} for rule in sorted(application.access, key=lambda rule: len(rule["path"]))]
+    spelt = partial(access.expression, front_controller=host.front_controller)
     rules = [
-        {**one, "expression": access.expression(one["path"], host.front_controller)} for one in (*host.access, *own)
+        # The other spellings of the virtual host's paths.
+        *(
+            {**one, "expression": f"^(?!{re.escape(one['path'].rstrip('/'))}(/|$)){spelt(one['path'])}"}
+            for one in host.access
+            if one["path"] != "/" and "users" not in one
+        ),
+        *({**one, "expression": spelt(one["path"])} for one in sorted(application.access, key=itemgetter("path"))),
+        *({"path": one, "allow": []} for one in derived.private(application)),
     ]
-    return replace(
-        host, access=[*rules, *({"path": one, "allow": [], "adds": True} for one in derived.private(application))]
-    )
+    return replace(host, access=[*host.access, *({**one, "adds": True} for one in rules)])
 
 
 def _searched(host: VirtualHost) -> dict[str, Any]:
@@ -84,12 +92,13 @@ def _searched(host: VirtualHost) -> dict[str, Any]:
     return {**{key: getattr(host, key) for key in _SEARCHED}, "access": rules}
 
 
-def _with_files(host: VirtualHost) -> VirtualHost:
+def _with_passwords(host: VirtualHost) -> VirtualHost:
     """A file of passwords is named after its path: until its reload, Apache reads it by the rules of before."""
     rules = []
     for rule in host.access:
-        digest = sha256(rule["path"].encode()).hexdigest()[:8]
-        rules.append({**rule, "file": f"{access.USERS}/{host.name}-{digest}"} if "users" in rule else rule)
+        file = f"{access.USERS}/{host.name}-{sha256(rule['path'].encode()).hexdigest()[:8]}"
+        more = {"file": file, "expression": access.expression(rule["path"], host.front_controller), "adds": True}
+        rules.append({**rule, **more} if "users" in rule else rule)
     return replace(host, access=rules)
 
 
@@ -107,7 +116,7 @@ def _errors(
 
 
 def _configuration(values: Mapping[str, Any], hosts: Sequence[VirtualHost]) -> dict[str, Any]:
-    hosts = list(map(_with_files, hosts))
+    hosts = list(map(_with_passwords, hosts))
     site = endpoint(LOOPBACK, whole(values.get("port")) or 8080)
     over_tls = endpoint(LOOPBACK, port) if (port := whole(values.get("tls_port"))) else ""
     endpoints = [[host.endpoint, *([over_tls] if over_tls and host.endpoint == site else [])] for host in hosts]

@@ -46,7 +46,7 @@ def cache_maps(served: list[Served]) -> Iterator[str]:
     yield from block(
         'map "$upstream_status:$upstream_http_content_type:$upstream_http_cache_control" $no_public_page',
         # A page that is gone must replace its copy, whatever its headers say.
-        '"~^(404|410):" 0;',
+        '"~*^(404|410):text/html" 0;',
         '"~*private|no-cache|no-store|s-maxage=0|^(?!.*s-maxage).*max-age=0" 1;',
         '"~*^200:text/html" 0;',
         "default 1;",

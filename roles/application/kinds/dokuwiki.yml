@@ -41,7 +41,7 @@ install: |
       "acl.auth.php" => "# <?php exit()?>\n* @ALL 1\n* @user 8\n", "local.php" => $local];
   foreach ($files as $name => $text) {
       $text = is_file("conf/$name") ? file_get_contents("conf/$name") : $text;
-      is_file("conf/local/$name") || file_put_contents("conf/local/$name", $text) || exit(1);
+      is_file("conf/local/$name") || file_put_contents("conf/local/$name", $text) !== false || exit(1);
   }'
 # Pages that it has cached are older than this file, and so are made anew.
 once: &expire touch conf/local/local.php

@@ -56,6 +56,10 @@ install: |
     --dbserver="$wgDBserver" --dbname="$wgDBname" --dbprefix="$wgDBprefix" --dbuser="$wgDBuser" \
     --dbpassfile="$work/database" --passfile="$work/administrator" Wiki "$HA_WEB_ADMIN_NAME"
   php maintenance/resetUserEmail.php --no-reset-password "$HA_WEB_ADMIN_NAME" "$HA_WEB_ADMIN_EMAIL"
+  # Its search index is a MyISAM table, which Galera does not replicate.
+  php maintenance/sql.php --query="TRUNCATE ${wgDBprefix}searchindex"
+  php maintenance/sql.php --query="ALTER TABLE ${wgDBprefix}searchindex ENGINE=InnoDB"
+  php maintenance/rebuildtextindex.php
 once: php maintenance/update.php --quick
 not_undone: An older MediaWiki may not run on the tables of a newer one. Then restore a backup of the database.
 

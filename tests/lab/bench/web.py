@@ -45,6 +45,8 @@ class Way(NamedTuple):
     node: str
     url: str
     kept: bool
+    # Further options of ab.
+    options: str = ""
 
 
 def ways(cluster: Cluster) -> list[Way]:
@@ -90,7 +92,8 @@ def rate(cluster: Cluster, way: Way) -> float:
         LabError: one failed, or connections were not kept where they should have been.
     """
     kept = "-k" if way.kept else ""
-    command = f"ab -q -l {kept} -c {CONCURRENT} -t {SECONDS} -n 1000000 -s 5 -H 'Host: {HOST}' '{way.url}'"
+    command = f"ab -q -l {kept} -c {CONCURRENT} -t {SECONDS} -n 1000000 -s 5 -H 'Host: {HOST}'"
+    command += f" {way.options} '{way.url}'"
     said = cluster.run(way.node, f"{command} 2>&1")
     found = _RATE.search(said)
     if not found or _BAD.search(said) or way.kept != bool(_KEPT.search(said)):

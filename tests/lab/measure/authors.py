@@ -49,8 +49,8 @@ class Author(Visitor, ABC):
         file = f"/tmp/photo{uuid.uuid4().hex[:8]}.png"
         self.cluster.run(self.cluster.client, shlex.join(["python3", "-c", _PHOTO, file]))
         size, address = self.cluster.run(self.cluster.client, f"stat --format=%s {file}").strip(), self.upload(file)
-        answers = self.everywhere(address, "--head")
-        if {(one.status, one.headers.get("content-length")) for one in answers} != {(200, size)}:
+        answers = self.everywhere(address, "--output", "/dev/null", "--write-out", "%{size_download}")
+        if {(one.status, one.text) for one in answers} != {(200, size)}:
             raise LabError(f"{address} has {size} bytes, and is served as {answers}")
         return address
 
@@ -78,7 +78,7 @@ class MediaWiki(Author):
     def log_in(self, name: str, password: str) -> None:
         form = "/index.php?title=Special:UserLogin"
         token = self.ask(form).find(r'name="wpLoginToken"[^>]* value="([^"]+)"')
-        self.post(form, {"wpName": name, "wpPassword": password, "wpLoginToken": token, "wpEditToken": "+\\"})
+        self.post(form, {"wpName": name, "wpPassword": password, "wpLoginToken": token, "authAction": "login"})
 
     def act(self, action: str, *options: str, **fields: str) -> Any:
         token = json.loads(self.ask("/api.php?action=query&meta=tokens&format=json").text)["query"]["tokens"]

@@ -38,7 +38,7 @@ class Visitor:
 
     def ask(self, path: str = "/", *options: str) -> Answer:
         """``options`` are curl's. No redirect is followed."""
-        command = ["curl", "--silent", "--show-error", "--include", "--insecure", "--globoff", "--path-as-is"]
+        command = ["curl", "--silent", "--show-error", "--dump-header", "-", "--insecure", "--globoff", "--path-as-is"]
         command += ["--max-time", "120", "--header", "Expect:", "--connect-to", f"::{self.cluster.vip}:"]
         command += ["--cookie", self._jar, "--cookie-jar", self._jar, *options, self.url + path.removeprefix(self.url)]
         head, _gap, text = self.cluster.run(self.cluster.client, shlex.join(command)).partition("\n\n")

@@ -15,11 +15,17 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.module_utils._application import folders, gate, php
+from ansible_collections.lvs.ha_web.plugins.module_utils._application import folders, gate, maintenance, php, secret
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, Move, ReleaseError
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.node import Node, undeclared
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._release.moves import moves
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._release.plan import agreed, findings, plan
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._release.plan import (
+    agreed,
+    findings,
+    plan,
+    refuse_second_installation,
+)
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._release.secret import former_names, with_secret
 
 
 class Servers:
@@ -56,7 +62,8 @@ class Servers:
     def plan(self, wanted: str, page: str = "", hosts: str = "ab") -> dict[str, Any]:
         if page:
             (self.source / "page").write_text(page)
-        return asdict(plan(self.application("a"), wanted, self.seen(hosts), hosts, self.folder))
+        made = plan(self.application("a"), wanted, self.seen(hosts), hosts, self.folder)
+        return asdict(with_secret(made, self.application("a"), {self.name: self.seen(hosts)}, []))
 
     def deploy(self, wanted: str, page: str = "", hosts: str = "ab") -> dict[str, Any]:
         made = self.begin(wanted, page, hosts)
@@ -78,12 +85,13 @@ class Servers:
             self.node(host).folders.copy()
         archive = self.application(made["holder"]).archive(made["release"]) if made["holder"] else made["archive"]
         nodes = list(map(self.node, made["switching"]))
+        told = made["secret_holder"] and (secret.read(str(self.home(made["secret_holder"]))) or secret.generate())
         try:
             for host in made["working"]:
-                self.node(host).prepare(made, archive if host in made["lacking"] else "", host == "a")
+                self.node(host).prepare(made, archive if host in made["lacking"] else "", host == "a", told)
             for node in nodes:
                 node.hold(made)
-            if made["command"]:
+            if made["command"] or made["install"]:
                 nodes[0].once(made)
         except ReleaseError:
             for node in nodes:
@@ -499,3 +507,97 @@ def test_command_keeps_other_runs_out_until_it_ends(servers: Servers) -> None:
 def test_no_file_is_younger_than_the_servers_clock(servers: Servers) -> None:
     servers.deploy("new", "2")
     assert (servers.home() / "current/page").stat().st_mtime < time.time() - 2
+
+
+def test_writable_folder_belongs_to_its_release(servers: Servers) -> None:
+    servers.keys |= {
+        "writable": ["var/cache"],
+        "each": "cat page .env >var/cache/made",
+        "files": {".env": "x"},
+        "keep": 2,
+    }
+    servers.deploy("same")
+    assert (servers.read("var/cache/made"), servers.plan("same")["working"]) == ("1x1x", [])
+    servers.deploy("new", "2")
+    servers.keys["files"] = {".env": "y"}
+    servers.deploy("same")
+    assert servers.read("var/cache/made") == "2y2y"
+    servers.deploy("former")
+    assert servers.read("var/cache/made") == "1y1y"
+    servers.deploy("new", "3")
+    servers.keys["each"] = "echo no; exit 1"
+    with pytest.raises(ReleaseError, match=r"the command each has failed\. Output: no"):
+        servers.deploy("new", "4")
+    assert (servers.read(), len(list(servers.home().glob("releases/*.state")))) == ("33", 2)
+    servers.keys |= {"writable": [], "each": ""}
+    servers.deploy("same")
+    assert not os.path.lexists(servers.home() / "current/var/cache")
+
+
+def test_local_cache_becomes_writable_without_a_question(servers: Servers) -> None:
+    servers.keys["local"] = ["var/cache"]
+    servers.deploy("same")
+    (servers.home() / "current/var/cache/old").touch()
+    servers.keys |= {"local": ["var/log"], "writable": ["var/cache"]}
+    servers.deploy("same")
+    assert not list(servers.home().glob("current/var/*/old"))
+
+
+def test_shared_file_is_seeded_once_and_kept(servers: Servers) -> None:
+    share = servers.share("files")
+    servers.keys |= {"shared_files": ["page", "conf/later"], "mounts": {"shared-files": share}}
+    servers.deploy("same")
+    (servers.home() / "current/conf/later").write_text("w")
+    servers.deploy("new", "2")
+    assert (servers.read(), servers.read("conf/later")) == ("11", "ww")
+    servers.keys |= {"shared_files": [], "mounts": {}}
+    servers.deploy("same")
+    assert (servers.read(), Path(share, "conf/later").read_text()) == ("22", "w")
+
+
+def test_install_runs_once_and_only_before_a_first_release(servers: Servers) -> None:
+    log = servers.folder / "log"
+    servers.keys |= {"install": f"printf $WHO >>{log}", "install_env": {"WHO": "ed"}}
+    servers.deploy("new", "2")
+    assert not log.exists()
+    with pytest.raises(ReleaseError, match="it may be installed on a"):
+        refuse_second_installation(servers.application("c"), servers.seen("c"), ["a"])
+    servers.name, servers.keys["once"] = "other", "false"
+    with pytest.raises(ReleaseError, match="once has failed"):
+        servers.deploy("same")
+    servers.keys["once"] = "true"
+    servers.deploy("same", hosts="ba")
+    assert log.read_text() == "ed"
+
+
+def test_secrets_are_equal_everywhere_and_kept(servers: Servers) -> None:
+    servers.keys |= {"secrets": ["A", "B"], "files": {".env": "${A} ${B} ${C} "}}
+    servers.deploy("same")
+    first = servers.read(".env", "a")
+    assert sorted(map(len, set(first.split()))) == [4, 32, 32]
+    servers.deploy("new", "2")
+    (servers.home() / "secret").unlink()
+    servers.deploy("same", hosts="cab")
+    assert servers.read(".env", "abc") == first * 3
+    (servers.home("b") / "secret").write_text("another")
+    with pytest.raises(ReleaseError, match="different secrets"):
+        servers.plan("same")
+    assert secret.filled(servers.application("b")).install_env["A"] == "sawM0bLGc53Ka7glAaP7ue9vLCre74Lg"
+
+
+def test_it_must_be_clear_who_inherits_a_secret() -> None:
+    new = [Application(name, "", "", secrets=["A"]) for name in "bc"]
+    seen = {name: {"web1": {"secret": "1" * (name == "a"), "in_service": name == "a"}} for name in "abc"}
+    assert former_names(new[:1], seen) == {"b": ["a"]}
+    with pytest.raises(ReleaseError, match="whether b, c must keep the secrets of a"):
+        former_names(new, seen)
+
+
+def test_servers_follow_the_last_switch_of_maintenance(servers: Servers) -> None:
+    maintenance.switch(servers.application("b"), "closed", 100)
+    assert [one["words"] for one in findings("shop", servers.seen(), "a")] == ["maintenance is not as declared"]
+    servers.deploy("same")
+    assert (servers.home() / "maintenance.html").read_text() == "closed"
+    maintenance.switch(servers.application("a"), "", 50)
+    servers.deploy("same")
+    assert not list(servers.folder.glob("*/shop/maintenance.html"))

@@ -32,7 +32,23 @@ def with_applications(value: Any, what: str, declared: Any) -> Any:
         ({"name": ".."}, "Begin it with a letter"),
         ({"server_name": "a"}, "Did you mean server_names?"),
         ({"server_names": ["http://a"]}, "is not a host name"),
-        ({"kind": "drupal"}, "Use one of: php, wordpress"),
+        ({"kind": "drupal"}, "Use one of: php, dokuwiki, laravel, mediawiki, symfony, wordpress"),
+        ({"kind": "kinds/none.yml"}, "none.yml cannot be read: No such file"),
+        ({"writable": "var", "local": "var/log"}, "var/log is inside var"),
+        ({"links": {"a": "/etc"}}, "is not a path inside a release"),
+        ({"private": "*.sql"}, "without wildcards"),
+        ({"private": "/a/../b"}, "is not the path of a URL"),
+        ({"access": [{"path": "/", "users": {"ed": 1234}}]}, "ed has no usable password"),
+        ({"access": [{"path": "/", "users": {"ed:secret": None}}]}, 'the name "ed:..."'),
+        ({"upload_size": "much"}, "is not a size"),
+        ({"cache": "always"}, "true, false or a time"),
+        ({"url": "example.org"}, "Write https://"),
+        ({"settings": {"A": 1}}, "none of its files takes its settings"),
+        ({"settings": {"A": [1]}, "files": {".env": "${HA_WEB_SETTINGS}"}}, ".env cannot hold"),
+        ({"install": "echo $HA_WEB_ADMIN_NAME"}, "no administrator"),
+        ({"administrator": {"name": "ed", "password": "a", "email": "a@b.c"}}, "no command creates"),
+        ({"install": "a", "administrator": {"name": "ed", "password": 1234, "email": "a@b.c"}}, "in quotes"),
+        ({"install": "a", "administrator": {"name": "ed", "password": "a"}}, "no email"),
         ({"ref": 1.10}, "in quotes"),
         ({"local": ["../x"]}, "is not a path inside a release"),
         ({"public": "/var/www"}, "is not a path inside a release"),
@@ -85,11 +101,12 @@ def test_variables_of_roles_go_on() -> None:
 
 
 def test_shares_and_sessions() -> None:
+    blog, shop = (declaration.read(Problems(), [one]) for one in (BLOG, SHOP))
     uploads = {"name": "blog-wp-content-uploads"}
-    assert derived.shares(Problems(), None, None, True) is None
-    assert derived.shares(Problems(), [BLOG], None, True) == [{"name": "shared"}, uploads]
-    assert derived.shares(Problems(), [BLOG], [{**uploads, "mode": "0755"}], True) == [{**uploads, "mode": "0755"}]
-    assert derived.shares(Problems(), [SHOP], [], True) == [{"name": "shared"}]
+    assert derived.shares(Problems(), [], None, True) is None
+    assert derived.shares(Problems(), blog, None, True) == [{"name": "shared"}, uploads]
+    assert derived.shares(Problems(), blog, [{**uploads, "mode": "0755"}], True) == [{**uploads, "mode": "0755"}]
+    assert derived.shares(Problems(), shop, [], True) == [{"name": "shared"}]
     assert with_applications(["/srv/ha-web/shared"], "session_store", [SHOP]) == "shared"
     assert with_applications(["/srv/ha-web/shared"], "session_store", [BLOG]) == "files"
     assert with_applications([], "session_store", [SHOP]) == "files"

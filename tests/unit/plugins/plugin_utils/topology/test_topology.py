@@ -340,6 +340,7 @@ def test_short_form_states_everything() -> None:
         "shares": [],
         "eaccelerator_peers": {},
         "replicated_storage": {"hosts": {}, "volumes": []},
+        "applications": {},
         "single_points": {},
         "monitor": {
             "enabled": True,
