@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Each kind of application on three web servers: installed, used, released and changed. The tests build on each other."""
+"""Each kind of application on three web servers: installed, used, released and changed. Tests build on each other."""
 
 from __future__ import annotations
 
@@ -42,9 +42,9 @@ def declarations() -> Iterator[dict]:
         "laravel": {"install": "php artisan migrate --force; php administrator.php; echo >>storage/app/installed"},
         "symfony": {"administrator": None, "settings": {"PASSWORD": PASSWORD}, "shared_files": "config/motto.txt"},
     }
-    for kind in AUTHORS:
+    for kind, person in AUTHORS.items():
         source = applications.unpacked(kind, SOURCES / kind)
-        if AUTHORS[kind] is Skeleton:
+        if person is Skeleton:
             write(kind, yaml.safe_load((HERE / f"{kind}.yml").read_text()))
         usual = {"name": kind, "kind": kind, "source": str(source), "server_names": [f"{kind}.example.test"]}
         yield {**usual, "title": TITLE, "administrator": ADMINISTRATOR, **own.get(kind, {})}
@@ -164,23 +164,27 @@ ROUTES = {
 }
 
 
-@each_kind
-def test_release_changes_a_route_and_back(site: EditedSite, kind: str) -> None:
-    if kind in ROUTES:
-        route, path, text = ROUTES[kind]
-        write(kind, {path: text})
-    else:
-        route = "/second"
-        write(kind, yaml.safe_load((HERE / f"{kind}.yml").read_text().replace("first", "second")))
-    one = author(site, kind)
-    assert 200 not in one.statuses(route)
-    assert "status 200, asked from client" in site.run("deploy", application=kind)
-    assert one.statuses(route) == {200}
-    assert kind != "laravel" or {answer.text for answer in one.everywhere()} == {f"second view of {TITLE}"}
-    assert "NOT UNDONE" in site.run("deploy", application=kind, back=True)
-    assert 200 not in one.statuses(route)
-    assert kind != "laravel" or {answer.text for answer in one.everywhere()} == {f"first view of {TITLE}"}
-    assert one.is_known_everywhere()
+def test_releases_change_a_route_and_back(site: EditedSite) -> None:
+    routes = dict.fromkeys(AUTHORS, "/second")
+    for kind in AUTHORS:
+        if kind in ROUTES:
+            routes[kind], path, text = ROUTES[kind]
+            write(kind, {path: text})
+        else:
+            write(kind, yaml.safe_load((HERE / f"{kind}.yml").read_text().replace("first", "second")))
+    authors = {kind: author(site, kind) for kind in AUTHORS}
+
+    def all_serve(release: str) -> None:
+        for kind, one in authors.items():
+            assert {status == 200 for status in one.statuses(routes[kind])} == {release == "second"}, kind
+            assert one.is_known_everywhere(), kind
+        assert {answer.text for answer in authors["laravel"].everywhere()} == {f"{release} view of {TITLE}"}
+
+    all_serve("first")
+    assert site.run("deploy").count("status 200, asked from client") == len(AUTHORS)
+    all_serve("second")
+    assert site.run("deploy", application=",".join(AUTHORS), back=True).count("NOT UNDONE") == len(AUTHORS)
+    all_serve("first")
 
 
 def cache_states(one: Visitor, path: str, *options: str) -> set[str]:
@@ -198,10 +202,10 @@ def test_only_strangers_get_cached_pages(site: EditedSite, kind: str) -> None:
     assert known.is_known_everywhere()
 
 
-def test_tls_is_one_line(site: EditedSite, tmp_path: Path) -> None:
-    pair = {"certificate": str(tmp_path / "a.crt"), "key": str(tmp_path / "a.key")}
+def test_tls_is_one_line(site: EditedSite) -> None:
+    pair = {"certificate": str(SOURCES / "a.crt"), "key": str(SOURCES / "a.key")}
     command = "openssl req -x509 -newkey rsa:2048 -nodes -days 90 -subj /CN=a -out a.crt -keyout a.key -addext"
-    subprocess.run([*command.split(), "subjectAltName=DNS:*.example.test"], cwd=tmp_path, check=True)
+    subprocess.run([*command.split(), "subjectAltName=DNS:*.example.test"], cwd=SOURCES, check=True)
     site.variables["nginx_sites"] = [{"name": "wordpress", "tls": pair}]
     assert "https://wordpress.example.test/ answers with status 200" in site.run()
     assert "http://wordpress" not in stranger(site, "wordpress").ask().text
@@ -234,7 +238,7 @@ def test_wordpress_is_healthy_and_tells_what_a_rollback_leaves(site: EditedSite)
 
 
 def test_passwords_and_addresses(site: EditedSite) -> None:
-    client, login = site.cluster.address("client"), ("--user", f"guest:{PASSWORD}")
+    client, login = site.cluster.run("client", "hostname -i").strip(), ("--user", f"guest:{PASSWORD}")
     declared(site, "laravel")["access"] = [{"path": "/admin", "users": {"guest": PASSWORD}}]
     declared(site, "dokuwiki")["access"] = [{"path": "/", "users": {"guest": PASSWORD}, "allow": ["192.0.2.0/24"]}]
     declared(site, "wordpress")["access"] = [{"path": "/sample-page", "allow": [client]}]

@@ -42,7 +42,7 @@ def maintenance(application: Application, headers: list[str]) -> Iterator[str]:
 
 def cache_maps(served: list[Served]) -> Iterator[str]:
     """Yield lines of the block http. No page is stored that was made for a cookie, whether the kind knows it or not."""
-    yield from block("map $http_cookie $has_cookies", f"{text(_ONLY_ANALYTICS)} 0;", "default 1;")
+    yield from block("map $http_cookie $has_cookies", '"" 0;', f"{text(_ONLY_ANALYTICS)} 0;", "default 1;")
     yield from block(
         'map "$upstream_status:$upstream_http_content_type:$upstream_http_cache_control" $no_public_page',
         # A page that is gone must replace its copy, whatever its headers say.
@@ -81,6 +81,8 @@ def cached(application: Application) -> list[str]:
         "# Else requests for a page that is not stored would wait for each other, or get an old copy for ever.",
         "proxy_cache_lock off;",
         "proxy_cache_background_update off;",
+        "# By this WordPress' Site Health knows of the cache.",
+        "add_header X-Cache-Enabled true;",
     ]
 
 
