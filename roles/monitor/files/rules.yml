@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# The monitor's service finds faults and has the words for them (findings.py). Here they get a name and a severity.
+# The monitor's service finds faults and has the words for them (findings/). Here they get a name and a severity.
 # It is asked every 10 s, so "for: 15s" wants a fault twice in a row: a failover alerts nobody.
 ---
 groups:

@@ -9,7 +9,7 @@ from typing import Any
 
 from . import pool, storage
 from .database import SERVING
-from .findings import Situation
+from .findings.model import Situation
 
 
 def single_points(situation: Situation) -> list[dict[str, Any]]:

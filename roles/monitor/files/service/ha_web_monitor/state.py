@@ -11,7 +11,8 @@ from . import pool, storage
 from .configuration import Configuration, Node, Service, Tier
 from .database import UNITS, Database, database
 from .figures import Figures
-from .findings import Situation, findings, verdict
+from .findings import findings, verdict
+from .findings.model import Situation
 from .single_points import single_points
 from .view import (
     MOUNT_LIMIT,

@@ -1,0 +1,41 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""What is wrong, and what to do about it, for the page and for the alerts; nothing here asks anybody."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from .. import pool
+from . import database, directors, hosts, services, shares
+from .model import LEVELS, Finding, Situation
+
+
+def findings(situation: Situation) -> list[Finding]:
+    """Return them all, the worst first, and among equals in the order below."""
+    found = (one for subject in (directors, services, database, shares, hosts) for one in subject.find(situation))
+    return sorted(found, key=lambda one: LEVELS.index(one.level))
+
+
+def verdict(situation: Situation, found: Sequence[dict[str, Any]]) -> dict[str, str]:
+    """Return the whole in one line."""
+    levels = [one["level"] for one in found]
+    known = [one for one in situation.directors if one.notify_age is not None and one.table is not None]
+    if "critical" not in levels and not known:
+        return {"level": "unknown", "text": "No director reports its state: the state of the cluster is unknown."}
+    if levels:
+        more = f" And {len(found) - 1} more." if len(found) > 1 else ""
+        return {"level": levels[0], "text": f"{found[0]['text']}{more}"}
+    services = situation.configuration.services
+    servers = [server["state"] for service in situation.state["services"] for server in service["servers"]]
+    if "unknown" in servers:
+        return {"level": "unknown", "text": "The state of some servers is not known."}
+    up = sum(server in ("up", "weighted") for server in servers)
+    masters = {pool.master_of(router.name, situation.directors) for router in situation.configuration.routers}
+    names = sorted(name for name in masters if name)
+    many = "" if len(services) == 1 else "s"
+    verb = "is master" if len(names) == 1 else "are masters"
+    who = f", {' and '.join(names)} {verb}" if names else ""
+    who += "".join(f", {name} is the database's writer" for name in situation.database.writers)
+    return {"level": "ok", "text": f"All is well: {len(services)} service{many}, {up} of {len(servers)} servers{who}."}
