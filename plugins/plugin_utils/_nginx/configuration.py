@@ -114,6 +114,8 @@ class Builder:
         if site.server_names:
             names = [text(name) if name.startswith("~") else name for name in site.server_names]
             lines.append(f"server_name {' '.join(names)};")
+        # The role exporter counts requests by it, and finds the sites by it.
+        lines.append(f"set $ha_web_site {site.name};")
         if tls and site.tls:
             certificate, key = site.tls.certificate, site.tls.key
             if not site.tls.remote:
