@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Writes a textfile about a node's read-only folders, releases and units: disks.py TEXTFILE [UNIT_PATTERN...].
+"""Writes a textfile about a node's read-only folders and units: disks.py TEXTFILE [UNIT_PATTERN...].
 
 The node exporter goes by how a file system is mounted, which does not show that ext4 has stopped after an error.
 """
@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import sys
 import time
-from pathlib import Path
 from typing import NoReturn
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import is_read_only, replace
@@ -19,14 +18,6 @@ from units import Units
 EVERY_S = 15.0
 RETRY_S = 4.0  # while a unit does not run
 FOLDERS = ("/etc", "/var/lib", "/var/log")  # others may be read-only on purpose
-APPLICATIONS = Path("/srv/applications")
-
-
-def releases(homes: Path) -> str:
-    """Return which release of each application serves."""
-    links = sorted(homes.glob("*/current"))
-    samples = [({"application": link.parent.name, "release": link.resolve().name}, 1) for link in links]
-    return metric("ha_web_release_info", "gauge", "The release of an application that serves.", samples)
 
 
 def main(textfile: str, *patterns: str) -> NoReturn:
@@ -35,7 +26,7 @@ def main(textfile: str, *patterns: str) -> NoReturn:
     while True:
         samples = [({"path": folder}, int(is_read_only(folder))) for folder in FOLDERS]
         disks = metric("ha_web_read_only", "gauge", "Whether a folder can only be read.", samples)
-        replace(textfile, disks + releases(APPLICATIONS) + units.metrics(time.monotonic()), durable=False)
+        replace(textfile, disks + units.metrics(time.monotonic()), durable=False)
         time.sleep(RETRY_S if units.inactive_since else EVERY_S)
 
 

@@ -12,10 +12,10 @@
     fail_msg: "{{ __exporter_config.errors }}"
     quiet: true
 
-# Without nginx there is no folder, without the role eaccelerator no fact.
+# Without nginx there is no folder and no output, without the role eaccelerator no fact.
 - name: Read which opcode cache is in use
   ansible.builtin.shell:
-    cmd: test -d /etc/nginx/ha-web.d && cat /etc/ansible/facts.d/ha_web_eaccelerator.fact || echo {}
+    cmd: test ! -d /etc/nginx/ha-web.d || cat /etc/ansible/facts.d/ha_web_eaccelerator.fact || echo {}
   register: __exporter_fact
   changed_when: false
   check_mode: false

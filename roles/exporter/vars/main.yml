@@ -21,7 +21,8 @@ __exporter_steps_of_all:
     purge: "**"
   - file: {path: "{{ __exporter_shared }}", state: directory}
   - copy: {src: textfile.py, dest: "{{ __exporter_programs }}/textfile.py"}
-    restarts: &programs "{{ ['ha-web-disks'] + (__exporter_readers if __exporter_directs else []) }}"
+    restarts: &programs "{{ ['ha-web-disks'] + (['ha-web-sites'] if __exporter_web else [])
+      + (__exporter_readers if __exporter_directs else []) }}"
   - copy: {src: "{{ role_path }}/../../plugins/module_utils/{item}", dest: "{{ __exporter_shared }}/{item}"}
     each: [_atomic_write.py]
     restarts: *programs
@@ -46,6 +47,18 @@ __exporter_steps_of_all:
     read_by: nginx
     present: "{{ __exporter_cache.provider | default('') == 'compat' and __exporter_cache.admin_path != '' }}"
     when: "{{ __exporter_web }}"
+  # What visitors get.
+  - template: {src: requests.conf.j2, dest: /etc/nginx/ha-web.d/requests.conf, validate: "{{ __exporter_validate }}"}
+    read_by: nginx
+    when: "{{ __exporter_web and __exporter_fact.stdout != '' }}"
+  - copy: {src: sites.py, dest: "{{ __exporter_programs }}/sites.py"}
+    restarts: ha-web-sites
+    when: "{{ __exporter_web }}"
+  - template: {src: ha-web-sites.service.j2, dest: /etc/systemd/system/ha-web-sites.service}
+    restarts: ha-web-sites
+    present: "{{ __exporter_web }}"
+  - systemd_service: {name: ha-web-sites, state: started, enabled: true}
+    present: "{{ __exporter_web }}"
   - systemd_service: {name: "{item[unit]}", state: started, enabled: true}
     each: "{{ __exporter_config.daemons }}"
   - systemd_service: {name: ha-web-disks, state: started, enabled: true}
@@ -82,6 +95,7 @@ __exporter_role:
     - "{{ __exporter_textfiles }}/ha_web_keepalived.prom"
     - "{{ __exporter_textfiles }}/ha_web_ipvs.prom"
     - "{{ __exporter_textfiles }}/ha_web_certificates.prom"
+    - "{{ __exporter_requests }}*"
   # Of the packages, which leave them behind.
   directories: ["{{ __exporter_textfiles }}"]
   users: [prometheus]
@@ -92,7 +106,7 @@ __exporter_directs: "{{ 'directors' in group_names }}"
 __exporter_web: "{{ 'web' in group_names }}"
 __exporter_certified: "{{ __exporter_web or __exporter_directs or 'monitor' in group_names }}"
 __exporter_address: "{{ ha_web_topology.nodes[inventory_hostname].management_address }}"
-__exporter_cache: "{{ __exporter_fact.stdout | default('{}') | from_json }}"
+__exporter_cache: "{{ __exporter_fact.stdout | default('{}', true) | from_json }}"
 
 __exporter_readers: [ha-web-notify, ha-web-ipvs-reader]
 __exporter_user: ha-web-exporter
@@ -101,6 +115,8 @@ __exporter_links: /etc/ha-web-exporter/textfiles
 __exporter_programs: /usr/lib/ha-web-exporter
 __exporter_configuration: /etc/ha-web-exporter/director.json
 __exporter_state: /var/lib/ha-web-exporter
+# The package nginx rotates it with its own logs.
+__exporter_requests: /var/log/nginx/ha-web-requests.log
 __exporter_shared: "{{ __exporter_programs }}/ansible_collections/lvs/ha_web/plugins/module_utils"
 # Of the collection, under their full names.
 __exporter_modules:
