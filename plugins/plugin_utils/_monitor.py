@@ -8,7 +8,9 @@ import hashlib
 import hmac
 import re
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import asdict
 from typing import Any
+from urllib.parse import urlsplit
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
@@ -20,6 +22,7 @@ from ._fields import Entry, Problems, ip, mappings, quote, quote_name
 from ._inventory import plain
 from ._role import Role
 from ._topology.database.tier import ROUTER
+from ._topology.declared.mail import read_mail
 from ._topology.model import endpoint
 from ._topology.tiers import NODE_EXPORTER
 
@@ -46,11 +49,12 @@ _SIZE = re.compile(r"[1-9][0-9]*[MGT]B")
 
 def configure(role: Role, credentials: Mapping[str, str] | None = None) -> dict[str, Any]:
     """Return the errors and, given the secret and the first user's password or hash, the host's configuration."""
-    errors = monitor_errors(dict(role))
+    declared = {**role, "mail_relay": role.variable("ha_web_mail_relay")}
+    errors = monitor_errors(declared)
     if errors or credentials is None:
         return {"errors": errors}
     preempt = boolean(role.other("keepalived")["preempt"], strict=False)
-    values = {**role, "preempt": preempt, "version": role.variable("__monitor_version")}
+    values = {**declared, "preempt": preempt, "version": role.variable("__monitor_version")}
     made = monitor_configuration(role.topology, role.topology["groups"], role.host, values)
     first = {"name": FIRST_USER, "password": credentials["password"], "password_hash": credentials["hash"]}
     users = role["users"] or [first]
@@ -134,7 +138,26 @@ def problems(values: Mapping[str, Any]) -> list[Problem]:
         found.add(
             f"monitor_{present}", f"there is no monitor_{missing}.", "Set both, or neither for a self-signed one."
         )
+    _mail(found, values)
     return found.found
+
+
+def _mail(found: Problems, values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return who is told of faults, and through which relay; empty if nobody is."""
+    if not (value := values.get("mail")):
+        return {}
+    declared = value if isinstance(value, dict) else {"to": value}
+    if "relay" not in declared and (usual := values.get("mail_relay")):
+        try:
+            relay = urlsplit(f"//{usual}")
+            declared = {"relay": relay.hostname, "port": relay.port or 25, **declared}
+        except ValueError:
+            found.add("ha_web_mail_relay", f"{quote(usual)} is not a server.", "Write HOST or HOST:25.")
+    if not (mail := read_mail(found, declared, "monitor_mail")):
+        return {}
+    if ":" in mail.relay and not ip(mail.relay):
+        found.add("monitor_mail", f"relay {quote(mail.relay)} is not a host.", "Write {relay: HOST, port: 25}.")
+    return asdict(mail)
 
 
 def _user(found: Problems, item: str, declared: dict[str, Any], names: set[str], pam: str) -> None:
@@ -251,6 +274,7 @@ def configuration(
         "standby_file": topology["standby_file"],
         "shares": [{"path": one["mount"], "server": one["server"]} for one in topology["shares"]],
         **({"database_vip": database["vip"]} if database["members"] else {}),
+        **({"mail": {**mail, "url": monitor_urls(topology)[0]}} if (mail := _mail(Problems(), values)) else {}),
         "volumes": [volume_of(one["share"]) for one in topology["replicated_storage"]["volumes"]],
         "single_points": dict(topology["single_points"]),
         # Of all exporters. During an upgrade the previous release's service reads this key too.

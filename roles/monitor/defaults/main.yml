@@ -9,3 +9,4 @@ monitor_pam_service: ""
 monitor_retention: 15d
 monitor_retention_size: 1GB
 monitor_alertmanagers: []
+monitor_mail: ""

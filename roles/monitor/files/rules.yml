@@ -123,6 +123,22 @@ groups:
         for: 15s
         labels: {severity: critical}
         annotations: *words
+      - alert: HaWebPagesFailing
+        expr: max without (text, remedy) (ha_web_finding{code="pages_failing"})
+        # The errors of a moment stay in the figures for 30 s.
+        for: 45s
+        labels: {severity: critical}
+        annotations: *words
+      - alert: HaWebMaintenanceDiffers
+        expr: max without (text, remedy) (ha_web_finding{code="maintenance_differs"})
+        for: 30s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebMailFailing
+        expr: max without (text, remedy) (ha_web_finding{code="mail_failing"})
+        for: 30s
+        labels: {severity: warning}
+        annotations: *words
       - alert: HaWebNodeDown
         expr: max without (text, remedy) (ha_web_finding{code="node_down"})
         for: 15s
@@ -195,3 +211,12 @@ groups:
           description: >-
             Its check changed {{ $value }} times in a quarter of an hour. Drain it and look at its load and its web
             server, or give the check more time.
+
+  # For the charts: a week of every site on every server would be too much for one query.
+  - name: ha_web_sites
+    interval: 15s
+    rules:
+      - record: site_result:ha_web_site_requests:rate1m
+        expr: sum by (site, result) (rate(ha_web_site_requests_total[1m]))
+      - record: site_le:ha_web_site_answered:rate1m
+        expr: sum by (site, le) (rate(ha_web_site_answered_total[1m]))

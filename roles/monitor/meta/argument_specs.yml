@@ -50,6 +50,14 @@ argument_specs:
         type: list
         elements: str
         default: []
+      monitor_mail:
+        description:
+          - Who gets a mail when a fault lasts, and when it is over. An address such as C(ops@example.org), or a list.
+          - Or a mapping with C(to), and optionally C(from), C(relay) and C(port). The relay is by default
+            C(ha_web_mail_relay), or else the host's own mail server.
+        type: raw
+        default: ""
+        version_added: 0.5.0
   secret:
     short_description: Load the monitor's secret, and derive that of the web servers
     version_added: 0.3.0

@@ -33,11 +33,13 @@ __monitor_steps:
       purge: "**"
     - template: {src: config.json.j2, dest: "{{ __monitor_folder }}/config.json", group: ha-web-monitor, mode: "0640"}
       read_by: ha-web-monitor
+      restarts: &mailer "{{ ['ha-web-monitor-mail'] if __monitor_mails else [] }}"
     - copy: {src: "{{ role_path }}/../../plugins/module_utils/{item}", dest: "{{ __monitor_shared }}/{item}"}
       each: [_atomic_write.py, _track_files.py]
       read_by: ha-web-monitor
     - copy: {src: service/ha_web_monitor/, dest: "{{ __monitor_program }}/ha_web_monitor"}
       read_by: ha-web-monitor
+      restarts: *mailer
     - copy:
         content: "{{ __monitor_secret }}\n"
         dest: "{{ __monitor_folder }}/secret"
@@ -50,6 +52,9 @@ __monitor_steps:
     - template: {src: "{item}.j2", dest: "/etc/systemd/system/{item}"}
       each: [ha-web-monitor.socket, ha-web-monitor.service]
       restarts: ha-web-monitor
+    - template: {src: ha-web-monitor-mail.service.j2, dest: /etc/systemd/system/ha-web-monitor-mail.service}
+      restarts: *mailer
+      present: "{{ __monitor_mails }}"
     - template: {src: logrotate.j2, dest: /etc/logrotate.d/ha-web-monitor}
 
     # The page and its front, which listens on VIPs that another director holds, also to test its configuration.
@@ -91,6 +96,8 @@ __monitor_steps:
       each: [ha-web-monitor.socket, ha-web-monitor, ha-web-monitor-front]
     - systemd_service: {name: prometheus, state: started, enabled: true}
       when: "{{ __monitor_page }}"
+    - systemd_service: {name: ha-web-monitor-mail, state: started, enabled: true}
+      present: "{{ __monitor_mails }}"
   users:
     - template: {src: users.j2, dest: "{{ __monitor_users_file }}", group: "{{ __monitor_web_user }}", mode: "0640"}
       secret: true
@@ -118,6 +125,7 @@ __monitor_hosts: "{{ (__monitor_pages + ha_web_topology.directors | map(attribut
 __monitor_first: "{{ (__monitor_hosts + ha_web_topology.groups.all + [inventory_hostname])
   | select('in', ansible_play_batch) | first }}"
 __monitor_page: "{{ inventory_hostname in __monitor_pages }}"
+__monitor_mails: "{{ __monitor_page and 'mail' in __monitor_config.service }}"
 __monitor_director: "{{ inventory_hostname in groups['directors'] }}"
 __monitor_port: "{{ ha_web_topology.monitor.port }}"
 __monitor_address: "{{ ha_web_topology.nodes[inventory_hostname].management_address }}"
@@ -155,6 +163,7 @@ __monitor_logs: /var/log/ha-web-monitor
 __monitor_socket: /run/ha-web-monitor/service.sock
 __monitor_run: /run/ha-web-monitor-front
 __monitor_prometheus_unit: /etc/systemd/system/prometheus.service.d/ha-web.conf
+__monitor_mail_textfile: /var/lib/prometheus/node-exporter/ha_web_mail.prom
 __monitor_rules: /etc/prometheus/ha-web.rules.yml
 __monitor_shared: "{{ __monitor_program }}/ansible_collections/lvs/ha_web/plugins/module_utils"
 __monitor_web_user: www-data

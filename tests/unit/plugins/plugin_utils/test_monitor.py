@@ -10,10 +10,12 @@ from typing import Any
 
 import pytest
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._monitor import (
+    configuration,
     monitor_configuration,
     monitor_errors,
     monitor_peer_secret,
     monitor_urls,
+    problems,
 )
 from unit.support.certificates import KEY_TEXT, OTHER_KEY_TEXT, certificate
 from unit.support.monitor_examples import GROUPS, VALUES, topology
@@ -269,3 +271,22 @@ def test_people_go_to_vips_first() -> None:
     assert monitor_urls(known) == [f"https://{address}:9443" for address in ("192.0.2.100", "10.0.0.11", "10.0.0.12")]
     known["monitor"] |= {"enabled": False, "hosts": []}
     assert monitor_urls(known) == []
+
+
+@pytest.mark.parametrize(
+    ("mail", "usual", "relay"),
+    [
+        ("ops@example.org", None, ("127.0.0.1", 25)),
+        (["ops@example.org"], "[2001:db8::1]:2525", ("2001:db8::1", 2525)),
+        ({"to": "ops@example.org", "relay": "own"}, "usual:2525", ("own", 25)),
+    ],
+)
+def test_mail_goes_through_the_usual_relay(mail: Any, usual: str | None, relay: tuple[str, int]) -> None:
+    made = configuration(topology(), GROUPS, "lvs1", {**VALUES, "mail": mail, "mail_relay": usual})["mail"]
+    assert (made["to"], made["relay"], made["port"]) == (["ops@example.org"], *relay)
+
+
+@pytest.mark.parametrize("mail", ["ops", True, "a@b\nBcc: c@d", {"relay": "b"}, {"to": "a@b", "relay": "mail:25"}])
+def test_wrong_mail_is_one_error(mail: Any) -> None:
+    [problem] = problems({"mail": mail, "retention": "1d", "retention_size": "1GB"})
+    assert problem.item == "monitor_mail"

@@ -16,6 +16,8 @@ const POWERS = Array.from({ length: 50 }, (_, power) => 2 ** power);
 export const TITLES = {
     connections: 'New connections', bytes: 'Bytes', servers: 'Active connections of the servers', requests: 'Requests',
     opcache_hits: 'Opcode cache hit rate', opcache_memory: 'Opcode cache memory', load: 'Load',
+    site_requests: 'Requests of visitors', site_errors: 'Errors', site_median: 'Response time, median',
+    site_slow: 'Response time, 95th percentile',
 };
 
 /** A place for a chart; another query or span makes it another place. */
@@ -47,7 +49,7 @@ function options(figure, width, series, unit) {
         series: [{}, ...series.map((one, number) => ({
             label: one.name, stroke: colour(figure, `--series-${number % COLOURS}`), width: 1.5,
             // A new cluster's only point makes no line.
-            points: { show: one.points.length === 1 },
+            points: { show: one.points.filter(([, value]) => value !== null).length === 1 },
             dash: DASHES[Math.floor(number / COLOURS) % DASHES.length],
         }))],
         hooks: { setCursor: [(plot) => {

@@ -4,7 +4,7 @@
 
 import { h } from './dom.js';
 import { UNKNOWN, ago, number, span, whole } from './format.js';
-import { badge, button, directorLink, facts, figure, section } from './parts.js';
+import { badge, button, directorLink, disks, facts, figure, section } from './parts.js';
 import { directorState } from './words.js';
 
 const HELD = { true: 'held', false: 'not held', null: UNKNOWN };
@@ -39,6 +39,7 @@ export function directorCard(app, director, level = 'h3') {
             ['Standby', figure(YES[String(director.standby)])],
             ['Table beside the others', badge(director.table)],
             ['Connection sync', figure(synchronises)],
+            ...disks(director),
             ['Load', figure(number(director.load))],
             ['Figures', director.age === null ? figure(UNKNOWN) : `${span(director.age)} old`],
         ]));

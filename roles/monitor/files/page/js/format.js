@@ -34,6 +34,13 @@ export function bytes(value) {
 
 export const percent = (ratio) => (known(ratio) ? `${(ratio * 100).toFixed(1)} %` : UNKNOWN);
 
+/** A response time: 42 ms, 1.3 s. */
+export function duration(seconds) {
+    if (!known(seconds)) return UNKNOWN;
+    const rounded = Number(seconds.toPrecision(2));
+    return rounded < 1 ? `${number(1000 * rounded)} ms` : `${number(rounded)} s`;
+}
+
 /** A span of seconds: 4 s, 3 min, 2 h 5 min, 6 d 3 h. */
 export function span(seconds) {
     if (!known(seconds)) return UNKNOWN;
@@ -68,6 +75,7 @@ export function moment(unix) {
 export function inUnit(value, unit) {
     if (!known(value)) return UNKNOWN;
     if (unit === 'ratio') return percent(value);
+    if (unit === 'seconds') return duration(value);
     if (unit === 'bytes') return bytes(value);
     if (unit === 'bytes/s') return `${bytes(value)}/s`;
     return unit.endsWith('/s') ? perSecond(value) : number(value);

@@ -20,6 +20,7 @@ const router = (one) => ({
 
 const director = (one) => ({
     ...without(one, ['age', 'standby', 'sync', 'load']),
+    disks: [],
     reach: 'unknown',
     keepalived: 'unknown',
     table: 'unknown',
@@ -44,6 +45,7 @@ const unknown = (states) => Object.fromEntries(Object.keys(states).map((name) =>
 
 const node = (one) => ({
     ...without(one, ['age', 'load']),
+    disks: [],
     reach: 'unknown',
     error: '',
     units: unknown(one.units),
@@ -55,6 +57,12 @@ const web = (one) => ({
     ...without(node(one), ['requests_per_second', 'connections', 'workers_busy', 'workers_idle', 'opcache']),
     releases: [],
     storage: one.storage.map((share) => ({ ...share, state: 'unknown' })),
+});
+
+const site = (one) => ({
+    ...without(one, ['requests_per_second', 'failed', 'cached', 'stale', 'median_seconds', 'slow_seconds']),
+    state: 'unknown',
+    releases: [],
 });
 
 const database = (one) => ({
@@ -70,6 +78,8 @@ export function forgotten(state) {
         ...state,
         verdict: { level: 'unknown', text: 'Nothing is known of the cluster now.' },
         findings: [],
+        causes: [],
+        sites: state.sites.map((one) => ({ ...site(one), servers: one.servers.map(site) })),
         single_points: state.single_points?.filter(({ now }) => !now),
         directors: state.directors.map(director),
         services: state.services.map(service),

@@ -22,6 +22,7 @@ const SAME = {
     ok: 'up', equal: 'up', gone: 'down', stopped: 'down', differs: 'fault', critical: 'down', warning: 'fault',
     info: 'backup', running: 'up', starting: 'updating',
     writer: 'master', synced: 'up', donor: 'drained', joining: 'updating', outside: 'fault',
+    idle: 'standby', failing: 'down', maintenance: 'updating',
 };
 
 /** The sign of a state; ``place`` are SVG's own x, y, width and height. */

@@ -11,10 +11,11 @@ import { h, update } from './dom.js';
 import { forgotten, freshness } from './freshness.js';
 import { shortcuts } from './keys.js';
 import { live } from './live.js';
-import { directorPage, historyPage, serverPage } from './nodes.js';
+import { directorPage, historyPage, serverPage, sitePage } from './nodes.js';
 import { section } from './parts.js';
 import { parse } from './router.js';
 import { services } from './services.js';
+import { sites } from './sites.js';
 import { theme } from './theme.js';
 import { tiers } from './tiers.js';
 import { timeline } from './timeline.js';
@@ -30,20 +31,21 @@ const app = {
     state: null, // what of it may still be said
     received: null, polling: false, age: null, fresh: 'unknown', fault: null,
     route: parse(location.hash), hours: 24, width: 0,
-    all: new Set(), // services whose servers are all listed
+    all: new Set(), // tables whose rows are all listed
     asked: {}, // answers of what does not stream, by view
 };
 
 const main = document.getElementById('main');
 
 const overview = () => [
-    findings(app),
+    findings(app), sites(app.state.sites),
     section('cluster', 'Cluster', null, h('div', { class: 'card picture' }, topology(app.state, app.width))),
     singlePoints(app), services(app), directors(app), web(app), ...tiers(app),
 ];
 
 const VIEWS = {
     overview, timeline, configuration, audit, history: historyPage, server: serverPage, director: directorPage,
+    site: sitePage,
 };
 
 const QUESTIONS = {

@@ -1,21 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // SPDX-FileCopyrightText: The lvs.ha_web authors
-/** The page of one real server or director. */
+/** The page of one real server, director or site. */
 
 import { chart } from './charts.js';
 import { directorCard } from './directors.js';
 import { h } from './dom.js';
 import { number, perSecond, whole } from './format.js';
-import { badge, button, facts, figure, memory, note, section, serverButtons, spans } from './parts.js';
+import { badge, button, disks, facts, figure, memory, note, section, serverButtons, spans } from './parts.js';
 import { serverTable } from './services.js';
-import { hasReleases, hits, mounts, releases, workers } from './web.js';
+import { siteTable, sites } from './sites.js';
+import { hits, workers } from './web.js';
 import { worst } from './words.js';
 
 const SPANS = [[1, '1 h'], [6, '6 h'], [24, '24 h'], [168, '7 d']];
+const SITE_CHARTS = ['site_requests', 'site_errors', 'site_median', 'site_slow'];
 
 const charts = (app, queries) => [
     h('div', { class: 'title' }, h('h2', null, 'History'), spans(app.hours, SPANS)),
-    h('div', { class: 'deck' }, queries.map(([query, title]) => chart(app.hours, query, title))),
+    h('div', { class: queries.length === 4 ? 'deck broad' : 'deck' }, queries.map(([query, title]) => chart(app.hours, query, title))),
 ];
 
 const missing = (app, kind) => section('missing', app.route.name, null,
@@ -45,10 +47,14 @@ export function serverPage(app) {
                 ['Opcode cache hits', figure(hits(node))],
                 ['Opcode cache memory', memory(node.opcache?.used_bytes, node.opcache?.free_bytes)],
                 ['Cached scripts', figure(whole(node.opcache?.scripts))],
-                ['Storage', mounts(node)],
-                ...(hasReleases(app) ? [['Releases', releases(node)]] : []),
+                ...disks(node),
                 ['Load', figure(number(node.load))],
             ])) : null,
+        node?.storage.length > 0 && h('article', { class: 'card' }, h('header', null, h('h3', null, 'Storage')),
+            h('ul', { class: 'bare paths' }, node.storage.map(
+                (share) => h('li', null, badge(share.state), h('code', null, share.path))))),
+        sites(app.state.sites.flatMap((site) => site.servers.filter((one) => one.name === name)
+            .map((one) => ({ ...one, name: site.name })))),
         charts(app, [
             ...services.map((one) => [
                 { chart: 'servers', service: one.name, server: name }, `Active connections of ${one.name}`]),
@@ -64,6 +70,17 @@ export function directorPage(app) {
     return [directorCard(app, director, 'h2'), charts(app, [[{ chart: 'load', node: director.name }]])];
 }
 
+export function sitePage(app) {
+    const site = app.state.sites.find((one) => one.name === app.route.name);
+    if (!site) return missing(app, 'site');
+    return [
+        section('site', site.name, null, siteTable([site], 'site')),
+        charts(app, SITE_CHARTS.map((one) => [{ chart: one, site: site.name }])),
+        section('servers', 'On each server', null, siteTable(site.servers, 'server')),
+    ];
+}
+
 export const historyPage = (app) => charts(app, [
+    ...(app.state.web.length ? SITE_CHARTS : []),
     'connections', 'bytes', 'servers', 'requests', 'opcache_hits', 'opcache_memory', 'load',
 ].map((one) => [{ chart: one }]));

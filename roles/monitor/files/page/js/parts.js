@@ -3,7 +3,7 @@
 /** Pieces that several views share. */
 
 import { h, s } from './dom.js';
-import { UNKNOWN, bytes } from './format.js';
+import { UNKNOWN, bytes, count } from './format.js';
 import { icon } from './icons.js';
 import { link } from './router.js';
 import { tone, word } from './words.js';
@@ -44,6 +44,19 @@ export function memory(used, free) {
 export function exporters(node) {
     const silent = Object.entries(node.exporters).filter(([, state]) => state !== 'ok');
     return silent.length ? badges(silent) : badge('ok');
+}
+
+/** For ``facts``: the free space on each of a node's file systems. */
+export const disks = (node) => node.disks.map(
+    (one) => [`Free in ${one.path}`, `${bytes(one.free_bytes)} of ${bytes(one.size_bytes)}`]);
+
+/** A table of servers. Of more than fit, it has the first by ``order``, and a button for the rest. */
+export function shortened(app, key, servers, order, table) {
+    const most = app.width < 840 ? 4 : 60; // on a phone each is a card
+    const shown = app.all.has(key) || servers.length <= most ? servers : [...servers].sort(order).slice(0, most);
+    const rest = servers.length - shown.length;
+    return [table(shown), rest > 0 && h('p', { class: 'more' }, `${count(rest, 'more server')}, none in a worse state. `,
+        h('button', { type: 'button', 'data-all': key }, 'Show all'))];
 }
 
 export const serverLink = (name) => h('a', { href: link('server', name) }, name);

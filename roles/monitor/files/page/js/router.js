@@ -7,7 +7,7 @@ const VIEWS = ['timeline', 'history', 'configuration', 'audit'];
 /** {view, name}: "#/server/web2" is the view "server" of "web2". */
 export function parse(hash) {
     const [view = '', name = ''] = hash.replace(/^#\/?/, '').split('/', 2);
-    if (view === 'server' || view === 'director') {
+    if (['server', 'director', 'site'].includes(view)) {
         try {
             return { view, name: decodeURIComponent(name) };
         } catch {

@@ -3,11 +3,9 @@
 /** Each virtual service with its real servers. */
 
 import { h } from './dom.js';
-import { UNKNOWN, ago, bytes, count, number, perSecond, whole } from './format.js';
-import { amount, badge, cell, figure, heads, section, serverButtons, serverLink } from './parts.js';
+import { UNKNOWN, ago, bytes, number, perSecond, whole } from './format.js';
+import { amount, badge, cell, figure, heads, section, serverButtons, serverLink, shortened } from './parts.js';
 import { byTrouble } from './words.js';
-
-const MOST = 60; // rows until all are asked for
 
 export const weight = (server) => server.weight === null ? UNKNOWN
     : server.weight === server.declared_weight ? number(server.weight)
@@ -51,10 +49,6 @@ export function serviceFacts(service) {
 }
 
 function one(app, service) {
-    const all = app.all.has(service.name);
-    const servers = all || service.servers.length <= MOST ? service.servers
-        : [...service.servers].sort(byTrouble).slice(0, MOST);
-    const rest = service.servers.length - servers.length;
     return h('article', { 'data-key': service.name, class: 'service' },
         h('header', null,
             h('h3', null, service.name),
@@ -66,9 +60,7 @@ function one(app, service) {
                 service.forwarding === 'nat'
                     ? h('span', null, 'out ', figure(rate(service.out_bytes_per_second))) : null,
                 h('span', null, 'by ', service.director ?? figure(UNKNOWN)))),
-        serverTable(app, service, servers),
-        rest ? h('p', { class: 'more' }, `${count(rest, 'more server')}, none in a worse state. `,
-            h('button', { type: 'button', 'data-all': service.name }, 'Show all')) : null);
+        shortened(app, service.name, service.servers, byTrouble, (servers) => serverTable(app, service, servers)));
 }
 
 const rate = (value) => (typeof value === 'number' ? `${bytes(value)}/s` : UNKNOWN);

@@ -4,7 +4,7 @@
 
 import { h } from './dom.js';
 import { UNKNOWN, bytes, count, number, span, whole } from './format.js';
-import { badge, badges, exporters, facts, figure, section } from './parts.js';
+import { badge, badges, disks, exporters, facts, figure, section } from './parts.js';
 import { tierState, voter } from './words.js';
 
 const member = ({ state, lag }) => [
@@ -17,6 +17,9 @@ const replica = ({ pending, room_bytes: room }) => [
     ['Room', figure(room === null ? UNKNOWN : bytes(room))],
 ];
 
+const shares = (paths) => (paths.length === 1 ? h('code', null, paths) : h('details', null,
+    h('summary', null, count(paths.length, 'share')), paths.map((path) => h('p', null, h('code', null, path)))));
+
 const card = (state, tier, node) => h('article', { class: 'card', 'data-key': node.name },
     h('header', null, h('h3', null, node.name), badge(tierState(state, tier, node))),
     node.error ? h('p', { class: 'reason' }, node.error) : null,
@@ -25,7 +28,8 @@ const card = (state, tier, node) => h('article', { class: 'card', 'data-key': no
         ...(node.replica ? replica(node.replica) : []),
         Object.keys(node.units).length && ['Units', badges(Object.entries(node.units))],
         Object.keys(node.exporters).length && ['Exporters', exporters(node)],
-        node.shares.length && ['Shares', h('code', null, node.shares.join(', '))],
+        node.shares.length && ['Shares', shares(node.shares)],
+        ...disks(node),
         ['Load', figure(number(node.load))],
         ['Metrics', node.age === null ? figure(UNKNOWN) : `${span(node.age)} old`],
     ]));

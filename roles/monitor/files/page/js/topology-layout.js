@@ -101,7 +101,7 @@ const others = (state) => state.tiers.filter(({ name }) => name !== 'servers').f
         const shown = tierState(state, tier.name, node);
         return {
             key: `${tier.name} ${node.name}`, kind: 'tier', title: node.name, state: shown,
-            detail: `${word(shown)} · ${tier.title}`, shares: node.shares,
+            detail: word(shown), tier: tier.title, shares: node.shares,
         };
     }));
 
@@ -132,30 +132,35 @@ function edges(state, drawn, addresses, behind) {
     return found.map((edge) => ({ ...edge, key: `${edge.from} > ${edge.to}`, flow: flow(edge.rate) }));
 }
 
+/** Nodes that name their tier have a third line. */
+const tall = (layer) => (layer[0].tier ? 62 : 48);
+
 function columns(layers, width) {
-    const [w, h, pitch] = [Math.min(176, width / layers.length - 44), 48, 62];
-    const height = Math.max(...layers.map((layer) => layer.length)) * pitch + 8;
+    const [w, gap] = [Math.min(176, width / layers.length - 44), 14];
+    const pitch = (layer) => tall(layer) + gap;
+    const height = Math.max(...layers.map((layer) => layer.length * pitch(layer))) + 8;
     const step = (width - w - 4) / (layers.length - 1);
     return {
         height,
         place: (layer, index) => ({
-            x: 2 + layer * step, w, h,
-            y: (height - layers[layer].length * pitch) / 2 + index * pitch + (pitch - h) / 2,
+            x: 2 + layer * step, w, h: tall(layers[layer]),
+            y: (height + gap) / 2 + (index - layers[layer].length / 2) * pitch(layers[layer]),
         }),
     };
 }
 
 function rows(layers, width) {
-    const [h, gap, across] = [48, 8, 3];
+    const [gap, across] = [8, 3];
     const tops = [];
     let height = 2;
     for (const layer of layers) {
         tops.push(height);
-        height += Math.ceil(layer.length / across) * (h + gap) + 26;
+        height += Math.ceil(layer.length / across) * (tall(layer) + gap) + 26;
     }
     return {
         height: height - 26,
         place: (layer, index) => {
+            const h = tall(layers[layer]);
             const row = Math.floor(index / across);
             const amount = Math.min(across, layers[layer].length - row * across);
             const w = Math.min(168, (width - 4 - (amount - 1) * gap) / amount);

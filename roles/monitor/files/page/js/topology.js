@@ -23,19 +23,23 @@ function edge(one) {
 function node(one) {
     const letters = Math.floor((one.w - 40) / 7.4);
     const detail = one.detail.length <= letters + 3 ? one.detail : one.detail.split(' · ')[0];
+    const said = `${one.title}: ${one.detail}${one.tier ? ` · ${one.tier}` : ''}`;
+    // In a narrow box, "Replicated storage" is "storage" and "Arbitrator of the database" is "Arbitrator".
+    const tier = one.tier?.length > letters + 3 ? one.tier.split(' of the ')[0].split(' ').at(-1) : one.tier;
     return s(
         one.link ? 'a' : 'g',
         {
             class: `node ${one.kind} ${tone(one.state)} is-${one.state}`, 'data-key': one.key, href: one.link,
             transform: `translate(${one.x} ${one.y})`,
-            'aria-label': `${one.title}: ${one.detail}${one.held ? ', holds the virtual address' : ''}`,
+            'aria-label': `${said}${one.held ? ', holds the virtual address' : ''}`,
         },
-        s('title', null, `${one.title}: ${one.detail}`),
+        s('title', null, said),
         s('rect', { class: 'box', width: one.w, height: one.h, rx: 6 }),
         s('rect', { class: 'edgewise', x: 0, y: 0, width: 4, height: one.h, rx: 2 }),
         one.kind === 'clients' ? null : icon(one.state, { x: 14, y: 10, width: 13, height: 13 }),
         s('text', { class: 'name', x: one.kind === 'clients' ? 14 : 33, y: 21 }, shorten(one.title, letters)),
         s('text', { class: 'detail', x: 14, y: 38 }, shorten(detail, letters + 3)),
+        tier ? s('text', { class: 'detail', x: 14, y: 53 }, tier) : null,
         one.held ? s(
             'g', { class: 'held', transform: `translate(${one.w - 42} ${one.h - 20})` },
             s('rect', { width: 34, height: 14, rx: 7 }), s('text', { x: 17, y: 10.5 }, 'VIP'),

@@ -30,15 +30,25 @@ export function verdictBar(app) {
 
 const RANK = { critical: 0, warning: 1 };
 
+const SHOWN = 5; // consequences, before the rest is folded
+
+const lines = (all) => h('ul', { class: 'consequences' }, all.map((one) => h('li', { title: one.remedy }, one.text)));
+
+const consequences = (all) => all.length > 0 && [
+    h('p', { class: 'follows' }, 'Consequences'), lines(all.slice(0, SHOWN)),
+    all.length > SHOWN && h('details', null, h('summary', null, `${all.length - SHOWN} more`), lines(all.slice(SHOWN))),
+];
+
 const finding = (one) => h(
     'li', { class: tone(one.level), 'data-key': `${one.code} ${one.nodes.join(' ')} ${one.text}` },
     icon(one.level, { width: 16, height: 16 }),
     h('div', null,
         h('p', null, h('b', null, word(one.level)), ` ${one.text}`),
-        one.remedy ? h('p', { class: 'remedy' }, one.remedy) : null));
+        one.remedy ? h('p', { class: 'remedy' }, one.remedy) : null,
+        consequences(one.consequences)));
 
 export function findings(app) {
-    const all = [...app.state.findings].sort((one, two) => RANK[one.level] - RANK[two.level]);
+    const all = [...app.state.causes].sort((one, two) => RANK[one.level] - RANK[two.level]);
     if (!all.length) return null;
     return h('section', { class: 'findings', 'aria-label': 'Findings', 'data-key': 'findings' },
         h('ul', null, all.map(finding)));

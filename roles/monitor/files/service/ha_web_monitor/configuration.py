@@ -78,6 +78,17 @@ class Share:
 
 
 @dataclass(frozen=True)
+class Mail:
+    """Who is told of faults."""
+
+    to: list[str]
+    sender: str  # empty for one of this host
+    relay: str
+    port: int
+    url: str  # of the page
+
+
+@dataclass(frozen=True)
 class Configuration:
     """All of it. The secret is in no representation."""
 
@@ -107,6 +118,7 @@ class Configuration:
     database_vip: str = ""
     volumes: tuple[str, ...] = ()  # of replicated storage
     single_points: dict[str, str] = field(default_factory=dict)  # a sentence by host
+    mail: Mail | None = None
 
     def group(self, name: str) -> list[Node]:
         """Return the nodes of a group."""
@@ -168,6 +180,7 @@ def _build(data: dict[str, Any], secret: str) -> Configuration:
         database_vip=data.get("database_vip", ""),
         volumes=tuple(data.get("volumes", ())),
         single_points=dict(data.get("single_points", {})),
+        mail=Mail(**data["mail"]) if "mail" in data else None,
     )
 
 

@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Charts from Prometheus. Nobody's words but those of the tables here get into a query."""
+"""Charts from Prometheus. Nothing but the tables here and checked names gets into a query."""
 
 from __future__ import annotations
 
 import json
 import math
+import re
 import time
 from collections.abc import Mapping
 from typing import Any, NamedTuple
@@ -68,6 +69,27 @@ _CHARTS: Mapping[str, Chart] = {
     "opcache_memory": Chart(
         "bytes", 'sum by (node) (ha_web_opcache_memory_bytes{state="used",SELECT})', "node", ("node",)
     ),
+    "site_requests": Chart(
+        "requests/s",
+        "sum by (site) (avg_over_time(site_result:ha_web_site_requests:rate1m{SELECT}[WINDOW]))",
+        "site",
+        ("site",),
+    ),
+    "site_errors": Chart(
+        "requests/s",
+        'sum by (site) (avg_over_time(site_result:ha_web_site_requests:rate1m{result="failed",SELECT}[WINDOW]))',
+        "site",
+        ("site",),
+    ),
+    **{
+        name: Chart(
+            "seconds",
+            f"histogram_quantile({share}, avg_over_time(site_le:ha_web_site_answered:rate1m{{SELECT}}[WINDOW]))",
+            "site",
+            ("site",),
+        )
+        for name, share in (("site_median", 0.5), ("site_slow", 0.95))
+    },
     "load": Chart("load", "max by (node) (node_load1{SELECT})", "node", ("node",)),
 }
 
@@ -94,7 +116,7 @@ def history(configuration: Configuration, wanted: Mapping[str, str]) -> dict[str
         )
     step = max(3600 * hours // POINTS, _LEAST)
     labels = _labels(configuration, {name: wanted[name] for name in chart.narrowed if name in wanted})
-    query = chart.query.replace("SELECT", labels).replace("WINDOW", f"{max(step, 60)}s")
+    query = chart.query.replace("WINDOW", f"{max(step, 60)}s").replace("SELECT", labels)
     # Not a multiple of the step: the legend shows the last point as the present, and a week has one in 42 minutes.
     end = int(time.time())
     parameters = {"query": query, "start": str(end - 3600 * hours), "end": str(end), "step": str(step)}
@@ -129,7 +151,11 @@ def _labels(configuration: Configuration, wanted: Mapping[str, str]) -> str:
         "server": {server.name for one in configuration.services for server in one.servers},
     }
     for name, value in wanted.items():
-        if value not in known[name]:
+        # Only the web servers know the sites, and a former one still has its history.
+        if name == "site":
+            if not re.fullmatch("[A-Za-z0-9._-]{1,200}", value):
+                raise UnknownError("site must be the name of a site.")
+        elif value not in known[name]:
             raise UnknownError(f"{name} must be one of {', '.join(sorted(known[name]))}.")
     # JSON escapes as PromQL does.
     return ",".join(f"{name}={json.dumps(value)}" for name, value in wanted.items())

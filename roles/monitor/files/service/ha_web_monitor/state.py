@@ -7,11 +7,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from . import pool, storage
+from . import pool, sites, storage
 from .configuration import Configuration, Node, Service, Tier
 from .database import UNITS, Database, database
 from .figures import Figures
 from .findings import findings, verdict
+from .findings.causes import causes
 from .findings.model import Situation
 from .single_points import single_points
 from .view import (
@@ -34,8 +35,15 @@ from .view import (
 def state(configuration: Configuration, scrapes: Scrapes, now: float) -> dict[str, Any]:
     """Return the state, with what is wrong in it."""
     known = situation(configuration, scrapes, now)
-    found = [one.shown() for one in findings(known)]
-    return {**known.state, "findings": found, "verdict": verdict(known, found), "single_points": single_points(known)}
+    found = findings(known)
+    by_cause = [one.shown() for one in causes(known, found)]
+    return {
+        **known.state,
+        "findings": [one.shown() for one in found],
+        "causes": by_cause,
+        "verdict": verdict(known, by_cause),
+        "single_points": single_points(known),
+    }
 
 
 def situation(configuration: Configuration, scrapes: Scrapes, now: float) -> Situation:
@@ -60,7 +68,7 @@ def situation(configuration: Configuration, scrapes: Scrapes, now: float) -> Sit
             for tier in plain
         },
         "tiers": [{"name": tier.name, "title": tier.title} for tier in plain],
-        "directors": [_director(configuration, one, tables[one.name]) for one in found],
+        "directors": [_director(configuration, one, tables[one.name], scrapes) for one in found],
         "services": [_service(configuration, one, found) for one in configuration.services],
         "web": [_web(configuration, web, node, scrapes) for node in configuration.group("web")],
         "prometheus": "ok" if reach(scrapes.get(("", "prometheus"), NOTHING), TIER_PERIOD) == "ok" else "down",
@@ -74,7 +82,9 @@ def situation(configuration: Configuration, scrapes: Scrapes, now: float) -> Sit
     replicas = storage.replicas(configuration, scrapes)
     for node in answer.get(storage.TIER, ()):
         node["replica"] = {key: getattr(replicas[node["name"]], key) for key in ("state", "pending", "room_bytes")}
-    return Situation(configuration, scrapes, found, cluster, replicas, answer)
+    served = sites.sites(configuration, scrapes)
+    answer["sites"] = [sites.shown(name, site) for name, site in served.items()]
+    return Situation(configuration, scrapes, found, cluster, replicas, served, answer)
 
 
 def _database(configuration: Configuration, cluster: Database) -> dict[str, Any]:
@@ -87,7 +97,7 @@ def _database(configuration: Configuration, cluster: Database) -> dict[str, Any]
     }
 
 
-def _director(configuration: Configuration, one: Director, table: str) -> dict[str, Any]:
+def _director(configuration: Configuration, one: Director, table: str, scrapes: Scrapes) -> dict[str, Any]:
     return {
         "name": one.name,
         "address": one.address,
@@ -110,6 +120,7 @@ def _director(configuration: Configuration, one: Director, table: str) -> dict[s
         "sync": one.sync,
         "table": table,
         "load": one.load,
+        "disks": _disks(scrapes.get((one.name, "node"), NOTHING)),
     }
 
 
@@ -158,10 +169,23 @@ def _node(configuration: Configuration, tier: Tier, node: Node, scrapes: Scrapes
         "age": _round(seen.samples[0].age if seen.samples else None, 1),
         "error": seen.error,
         "load": latest(seen).one("node_load1"),
+        "disks": _disks(seen),
         "units": {one.name: one.state for one in units(tier, node.name, scrapes)},
         "exporters": exporters(tier, node.name, scrapes),
         "shares": [share.path for share in configuration.shares if node.name in share.server.split(", ")],
     }
+
+
+def _disks(seen: Seen) -> list[dict[str, Any]]:
+    """Return the file systems that can be written, the fullest first; each by its shortest mount point."""
+    sizes, free, read_only = (
+        latest(seen).by(f"node_filesystem_{what}", "device", "mountpoint")
+        for what in ("size_bytes", "avail_bytes", "readonly")
+    )
+    usable = [key for key in free if sizes.get(key) and not read_only.get(key)]
+    by_device = {key[0]: key for key in sorted(usable, key=lambda key: -len(key[1]))}
+    fullest = sorted(by_device.values(), key=lambda key: free[key] / sizes[key])
+    return [{"path": key[1], "free_bytes": free[key], "size_bytes": sizes[key]} for key in fullest]
 
 
 def _web(configuration: Configuration, tier: Tier, node: Node, scrapes: Scrapes) -> dict[str, Any]:

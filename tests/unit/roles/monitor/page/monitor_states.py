@@ -37,6 +37,7 @@ def _director(name: str, number: int, now: float) -> State:
         "sync": ["master", "backup"],
         "table": "equal",
         "load": 0.12,
+        "disks": [],
     }
 
 
@@ -70,6 +71,7 @@ def _web(name: str, number: int) -> State:
         "workers_busy": 3,
         "workers_idle": 12,
         "load": 0.42,
+        "disks": [],
         "opcache": {
             "enabled": True,
             "hit_rate": 0.991,
@@ -85,6 +87,20 @@ def _web(name: str, number: int) -> State:
     }
 
 
+def _site(name: str, now: float) -> State:
+    return {
+        "name": name,
+        "state": "ok",
+        "requests_per_second": 12.5,
+        "failed": 0.01,
+        "cached": 0.8,
+        "stale": 0.0,
+        "median_seconds": 0.042,
+        "slow_seconds": 1.31,
+        "releases": [{"release": "wordpress-6.8-3fa9c2d1", "servers": 3, "since": now - 90_000}],
+    }
+
+
 def healthy(role: str = "operator") -> State:
     """Return the state of a cluster of two directors, three web nodes and one storage node."""
     now = time.time()
@@ -95,7 +111,8 @@ def healthy(role: str = "operator") -> State:
         "role": role,
         "version": "0.3.0",
         "verdict": {"level": "ok", "text": "All is well: 1 service, 3 of 3 servers, lvs1 is master."},
-        "findings": [],
+        "causes": [],
+        "sites": [{**_site("blog", now), "servers": [_site(name, now) for name in SERVERS]}],
         "directors": [_director(name, number, now) for number, name in enumerate(DIRECTORS)],
         "services": [
             {
@@ -125,6 +142,7 @@ def healthy(role: str = "operator") -> State:
                 "age": 0.9,
                 "error": "",
                 "load": 0.05,
+                "disks": [],
                 "units": {"nfs-server": "running"},
                 "exporters": {},
                 "shares": ["/srv/shared"],
@@ -140,13 +158,14 @@ def two_masters() -> State:
     router = state["directors"][1]["routers"][0]
     router.update(state="master", vips=[{"address": VIP, "held": True}], since=state["at"] - 9)
     state["verdict"] = {"level": "critical", "text": "Two directors are master of web: lvs1 and lvs2."}
-    state["findings"] = [
+    state["causes"] = [
         {
             "level": "warning",
             "code": "standby",
             "text": "lvs2 was on standby.",
             "remedy": "Switch back to lvs2.",
             "nodes": ["lvs2"],
+            "consequences": [],
         },
         {
             "level": "critical",
@@ -154,6 +173,7 @@ def two_masters() -> State:
             "text": "lvs1 and lvs2 are both master of web.",
             "remedy": "Look for what stops VRRP between them: a firewall, a switch, protocol 112.",
             "nodes": ["lvs1", "lvs2"],
+            "consequences": [],
         },
     ]
     return state
@@ -171,13 +191,14 @@ def director_down() -> State:
     for server in state["services"][0]["servers"]:
         server["directors"]["lvs1"] = {"weight": None, "active": None, "inactive": None}
     state["verdict"] = {"level": "critical", "text": "lvs1 is down; lvs2 is master."}
-    state["findings"] = [
+    state["causes"] = [
         {
             "level": "critical",
             "code": "director_down",
             "text": "lvs1 does not answer.",
             "remedy": "Look at its power and its network.",
             "nodes": ["lvs1"],
+            "consequences": [],
         }
     ]
     return state
@@ -208,13 +229,14 @@ def mixed() -> State:
     state["web"][5]["exporters"] = {"nginx": "down", "apache": "down", "opcache": "unknown"}
     state["web"][5]["storage"][0]["state"] = "unknown"
     state["verdict"] = {"level": "warning", "text": "web5 is down: 3 of 6 servers of web answer."}
-    state["findings"] = [
+    state["causes"] = [
         {
             "level": "warning",
             "code": "server_down",
             "text": "web5 fails the check of web.",
             "remedy": "Look at its web server: systemctl status nginx",
             "nodes": ["web5"],
+            "consequences": [],
         }
     ]
     return state
@@ -236,6 +258,7 @@ def another_tier() -> State:
 def nothing_known() -> State:
     """Whatever can be unknown is."""
     state = healthy()
+    state["sites"] = []
     for director in state["directors"]:
         director.update(reach="unknown", age=None, keepalived="unknown", standby=None, sync=None)
         director.update(table="unknown", load=None)

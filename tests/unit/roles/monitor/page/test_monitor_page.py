@@ -11,6 +11,7 @@ from urllib.parse import quote
 
 import pytest
 from ha_web_monitor.view import Seen
+from lab.settings import BUILD
 from playwright.sync_api import Page, expect
 from unit.roles.monitor.page import monitor_states as states
 from unit.roles.monitor.page.looking import Look, go
@@ -18,9 +19,10 @@ from unit.roles.monitor.page.monitor_server import Monitor
 from unit.roles.monitor.service import test_monitor_database as database
 from unit.roles.monitor.service import test_monitor_storage as storage
 from unit.roles.monitor.service.cluster import DEAD
+from unit.roles.monitor.service.test_monitor_sites import large
 from unit.roles.monitor.service.test_monitor_state import told
 
-VIEWS = ("", "timeline", "history", "configuration", "audit", "server/web2", "director/lvs1")
+VIEWS = ("", "timeline", "history", "configuration", "audit", "site/blog", "server/web2", "director/lvs1")
 STATES = (states.healthy, states.two_masters, states.director_down, states.mixed, states.nothing_known)
 HOSTILE = "<img src=x onerror=document.title='hacked'>\"'&</td>"
 
@@ -42,7 +44,7 @@ def test_all_is_well(look: Look) -> None:
     expect(page.locator(".findings")).to_have_count(0)
     assert page.title().startswith("OK")
     expect(page.locator("#told")).to_have_text(re.compile("All is well"))
-    expect(page.get_by_text("blog wordpress-6.8-3fa9c2d1")).to_have_count(3)
+    assert "ok 12.5/s 1.0 % 42 ms 1.3 s 80.0 % 0.0 % wordpress-6.8-3fa9c2d1 20" in " ".join(row(page, "blog").split())
     figures = row(page, "web2").split()
     assert figures[3:7] == ["1", "42", "219", "39.4/s"]
     assert "is-master" in node(page, "director lvs1")
@@ -81,6 +83,20 @@ def test_any_tier_has_a_section_and_is_in_the_picture(look: Look, monitor: Monit
     for name, state in {"mq1": "ok", "mq2": "stopped", "mq3": "down"}.items():
         assert f"is-{state}" in node(page, f"queue {name}")
     assert page.evaluate("document.documentElement.scrollWidth") <= width
+
+
+@pytest.mark.parametrize(("width", "tallest"), [(1280, 4400), (360, 7200)])
+def test_large_cluster_stays_readable(look: Look, monitor: Monitor, tmp_path: Path, width: int, tallest: int) -> None:
+    monitor.state = {**large(tmp_path, lost=True), "user": "admin", "role": "operator"}
+    page = look(width=width)
+    page.screenshot(path=BUILD / f"pictures/monitor-large-{width}.png", full_page=True)
+    expect(page.locator(".findings > ul > li")).to_have_text([re.compile("critical store1 does not answer")])
+    expect(page.locator(".consequences li:visible")).to_have_count(5)
+    expect(page.get_by_role("region", name="Applications and sites").locator("tbody tr")).to_have_count(10)
+    expect(page.locator(".node[data-key='storage store1'] text").last).to_have_text("Storage")
+    assert "maintenance" in row(page, "blog")
+    assert page.locator("html, .scroll").evaluate_all("all => all.every((one) => one.scrollWidth <= one.clientWidth)")
+    assert page.evaluate("document.documentElement.scrollHeight") < tallest
 
 
 def with_database(folder: Path, **changes: Seen) -> states.State:
@@ -271,7 +287,7 @@ def test_tables_fit_a_desk(look: Look, monitor: Monitor) -> None:
         monitor.state = state()
         page = look(width=1280)
         hidden = "[...document.querySelectorAll('.scroll')].map((one) => one.scrollWidth - one.clientWidth)"
-        assert page.evaluate(hidden) == [0, 0]
+        assert page.evaluate(hidden) == [0, 0, 0]
 
 
 def test_names_are_text(look: Look, monitor: Monitor) -> None:

@@ -17,6 +17,7 @@ from unit.roles.monitor.prometheus.test_prometheus import RULES, TESTS, run
 from unit.roles.monitor.service import test_monitor_database as database
 from unit.roles.monitor.service import test_monitor_storage as storage
 from unit.roles.monitor.service.cluster import NOW, VIP, configuration, well
+from unit.roles.monitor.service.test_monitor_sites import VISITS
 from unit.roles.monitor.service.test_monitor_state import FOUND
 
 LVS1, LVS2, WEB1, WEB2, STORE1 = (
@@ -77,6 +78,12 @@ STORAGE_ALERTS = {
     "a file": ["StorageUnhealed warning"],
     "a disk fills": ["StorageFilling warning node=store3 job=node instance=192.0.2.33:9100"],
 }
+SITE_ALERTS = {
+    "all fail": ["PagesFailing critical site=blog"],
+    "maintenance": [],
+    "half in maintenance": ["MaintenanceDiffers warning site=blog"],
+}
+MAIL_ALERTS = {"no relay": [f"MailFailing warning {LVS1}", f"MailFailing warning {LVS2}"]}
 
 
 def sample(alert: str) -> dict[str, object]:
@@ -104,7 +111,18 @@ def test_what_fires_for_replicated_storage(tmp_path: Path, name: str) -> None:
     fires(tmp_path, storage.replicated(tmp_path), {**well(), **database.nodes(**hosts)}, STORAGE_ALERTS[name])
 
 
-def fires(tmp_path: Path, cluster: Configuration, scrapes: Scrapes, alerts: list[str]) -> None:
+@pytest.mark.parametrize("name", SITE_ALERTS)
+def test_what_fires_for_sites(tmp_path: Path, name: str) -> None:
+    scrapes = {**well(), **database.nodes(web1=VISITS[name][0], web2=VISITS[name][1])}
+    fires(tmp_path, configuration(tmp_path), scrapes, SITE_ALERTS[name], after="45s")
+
+
+def test_what_fires_for_mail(tmp_path: Path) -> None:
+    mail = {"to": ["ops@example.org"], "sender": "", "relay": "mail", "port": 25, "url": ""}
+    fires(tmp_path, configuration(tmp_path, mail=mail), well(), MAIL_ALERTS["no relay"])
+
+
+def fires(tmp_path: Path, cluster: Configuration, scrapes: Scrapes, alerts: list[str], after: str = "30s") -> None:
     lines = exposition(cluster, scrapes, NOW).decode().splitlines()
     series = [line.removesuffix(" 1.0") for line in lines if not line.startswith("#")]
     firing = 'sum without (alertstate, code) (ALERTS{alertstate="firing"})'
@@ -113,7 +131,7 @@ def fires(tmp_path: Path, cluster: Configuration, scrapes: Scrapes, alerts: list
         "input_series": [{"series": one, "values": "1x3"} for one in (*series, 'up{node="web1", job="nginx"}')],
         "promql_expr_test": [
             {"expr": firing, "eval_time": "10s"},
-            {"expr": firing, "eval_time": "30s", "exp_samples": [sample(one) for one in alerts]},
+            {"expr": firing, "eval_time": after, "exp_samples": [sample(one) for one in alerts]},
         ],
     }
     file = tmp_path / "test.yml"
@@ -123,7 +141,7 @@ def fires(tmp_path: Path, cluster: Configuration, scrapes: Scrapes, alerts: list
 
 def test_each_alert_is_seen_to_fire_and_is_in_the_manual() -> None:
     names = set(re.findall(r"alert: (\w+)", RULES.read_text()))
-    tables = (ALERTS, DATABASE_ALERTS, STORAGE_ALERTS)
+    tables = (ALERTS, DATABASE_ALERTS, STORAGE_ALERTS, SITE_ALERTS, MAIL_ALERTS)
     here = {f"HaWeb{one.split()[0]}" for table in tables for alerts in table.values() for one in alerts}
     assert names == here | set(re.findall(r'alertname="(\w+)"', TESTS.read_text()))
     assert names == set(re.findall(r"HaWeb\w+", (RULES.parents[3] / "docs/monitor.md").read_text()))

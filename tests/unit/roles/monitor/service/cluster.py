@@ -167,6 +167,7 @@ class Director:
 MASTER, BACKUP = Director(state="master", held=1), Director()
 WEB = f"""node_load1 0.5
 node_time_seconds {NOW}
+ha_web_sites_timestamp_seconds {NOW - 1}
 ha_web_storage_timestamp_seconds {NOW - 2}
 ha_web_storage_mounted{{path="/srv/www"}} 1
 """

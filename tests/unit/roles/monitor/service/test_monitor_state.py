@@ -214,7 +214,7 @@ def test_red_ones_come_first(cluster: Configuration) -> None:
         (directors(SILENT, SILENT), "unknown", "No director reports its state: the state of the cluster is unknown."),
         (directors(DEAD, DEAD), "critical", None),
         (directors(MASTER, SILENT), "warning", None),
-        (directors(MASTER, MASTER.but(since=20.0)), "critical", "lvs1 and lvs2 are both master of main. And 1 more."),
+        (directors(MASTER, MASTER.but(since=20.0)), "critical", "lvs1 and lvs2 are both master of main."),
     ],
 )
 def test_verdict(cluster: Configuration, changes: Changes, level: str, text: str | None) -> None:

@@ -8,18 +8,19 @@ from collections.abc import Sequence
 from typing import Any
 
 from .. import pool
-from . import database, directors, hosts, services, shares
+from . import database, directors, hosts, pages, services, shares
 from .model import LEVELS, Finding, Situation
 
 
 def findings(situation: Situation) -> list[Finding]:
     """Return them all, the worst first, and among equals in the order below."""
-    found = (one for subject in (directors, services, database, shares, hosts) for one in subject.find(situation))
+    subjects = (directors, services, database, shares, pages, hosts)
+    found = (one for subject in subjects for one in subject.find(situation))
     return sorted(found, key=lambda one: LEVELS.index(one.level))
 
 
 def verdict(situation: Situation, found: Sequence[dict[str, Any]]) -> dict[str, str]:
-    """Return the whole in one line."""
+    """Return the whole in one line, given the causes."""
     levels = [one["level"] for one in found]
     known = [one for one in situation.directors if one.notify_age is not None and one.table is not None]
     if "critical" not in levels and not known:
@@ -38,4 +39,6 @@ def verdict(situation: Situation, found: Sequence[dict[str, Any]]) -> dict[str, 
     verb = "is master" if len(names) == 1 else "are masters"
     who = f", {' and '.join(names)} {verb}" if names else ""
     who += "".join(f", {name} is the database's writer" for name in situation.database.writers)
-    return {"level": "ok", "text": f"All is well: {len(services)} service{many}, {up} of {len(servers)} servers{who}."}
+    text = f"All is well: {len(services)} service{many}, {up} of {len(servers)} servers{who}."
+    closed = ", ".join(one["name"] for one in situation.state["sites"] if one["state"] == "maintenance")
+    return {"level": "ok", "text": f"{text} In maintenance: {closed}." if closed else text}

@@ -30,7 +30,7 @@ def find(situation: Situation) -> Iterator[Finding]:
     if not cluster.members:
         return
     if cluster.writerless:
-        yield _no_writer(cluster)
+        yield _no_writer(cluster)._replace(affects=[node.name for node in situation.configuration.group("web")])
         return
     if len(cluster.writers) > 1:
         yield Finding(
@@ -78,7 +78,9 @@ def _no_writer(cluster: Database) -> Finding:
     if any(one.state == "stale" for one in cluster.members.values()):
         remedy += f" Where metrics are missing, look at the unit {_WATCHER}."
     text = f"The database has no writer: {_voters(cluster, names)}."
-    return Finding("critical", "no_writer", text, remedy, names, [{}, *_unreached(cluster, names)])
+    # Those that are outside only lack the others' votes.
+    lost = [name for name in names if cluster.voters[name].state not in ("outside", *SERVING)]
+    return Finding("critical", "no_writer", text, remedy, names, [{}, *_unreached(cluster, names)], suspects=lost)
 
 
 def _degraded(cluster: Database) -> Finding:

@@ -11,7 +11,7 @@ from pathlib import PurePosixPath
 from .. import storage
 from ..database import TIERS, UNITS
 from ..figures import Figures
-from ..view import clock_errors, exporters, latest, reach, units
+from ..view import clock_errors, exporters, latest, reach, sends_mail, units
 from .database import explained_nodes
 from .model import Finding, Situation, no_exporter, silent
 
@@ -30,6 +30,7 @@ def find(situation: Situation) -> Iterator[Finding]:
     yield from _daemons(situation)
     yield from _machines(situation)
     yield from _history(situation)
+    yield from _mail(situation)
 
 
 def _hosts(situation: Situation) -> Iterator[Finding]:
@@ -157,10 +158,10 @@ def _certificates(node: str, figures: Figures, now: float) -> Iterator[Finding]:
             text = f"The certificate {path} on {node} has expired: browsers refuse it."
             # The warning goes on: its end would be told as good news.
             alerts = [about, {**about, "code": "certificate_ends"}]
-            yield Finding("critical", "certificate_ended", text, remedy, [node], alerts)
+            yield Finding("critical", "certificate_ended", text, remedy, [node], alerts, suspects=[path])
         elif days <= _RENEW_DAYS:
             text = f"The certificate {path} on {node} expires within {days} day{'s' * (days > 1)}."
-            yield Finding("warning", "certificate_ends", text, remedy, [node], [about])
+            yield Finding("warning", "certificate_ends", text, remedy, [node], [about], suspects=[path])
 
 
 def _history(situation: Situation) -> Iterator[Finding]:
@@ -173,3 +174,19 @@ def _history(situation: Situation) -> Iterator[Finding]:
             f"Look at the unit prometheus on {node}.",
             [node],
         )
+
+
+def _mail(situation: Situation) -> Iterator[Finding]:
+    if not (mail := situation.configuration.mail):
+        return
+    for name in situation.configuration.monitors:
+        if reach(situation.seen(name)) == "ok" and not sends_mail(situation.seen(name)):
+            yield Finding(
+                "warning",
+                "mail_failing",
+                f"{name} cannot send mail through {mail.relay}, port {mail.port}.",
+                f"On {name}, journalctl -u ha-web-monitor-mail shows why.",
+                [name],
+                [{"node": name}],
+                suspects=[mail.relay],
+            )

@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 from .. import storage
 from ..configuration import Configuration
 from ..database import Database
+from ..sites import Site
 from ..view import NOTHING, Director, Scrapes, Seen
 
 LEVELS = ("critical", "warning")
@@ -25,10 +26,14 @@ class Finding(NamedTuple):
     nodes: list[str]
     # The labels of each alert that it raises. Users route by them. With "code" it counts as another kind.
     alerts: Sequence[Mapping[str, str]] = ()
+    # Where its cause is looked for, if not on its nodes: other hosts, or what it has in common with its like.
+    suspects: Sequence[str] = ()
+    # Other hosts on which it has consequences.
+    affects: Sequence[str] = ()
 
     def shown(self) -> dict[str, Any]:
         """Return what pages get."""
-        return {name: value for name, value in self._asdict().items() if name != "alerts"}
+        return {name: getattr(self, name) for name in ("level", "code", "text", "remedy", "nodes")}
 
 
 class Situation(NamedTuple):
@@ -39,6 +44,7 @@ class Situation(NamedTuple):
     directors: Sequence[Director]
     database: Database
     replicas: dict[str, storage.Replica]
+    sites: dict[str, Site]
     state: dict[str, Any]
 
     def seen(self, node: str) -> Seen:
@@ -61,3 +67,8 @@ def no_exporter(job: str, node: str, error: str, unit: str) -> Finding:
         [node],
         [silent(node) if job == "node" else {"node": node, "job": job}],
     )
+
+
+def some(names: Sequence[str]) -> str:
+    """Return names for a sentence: of many, the first."""
+    return f"{', '.join(names[:3])} and {len(names) - 3} more" if len(names) > 4 else ", ".join(names)

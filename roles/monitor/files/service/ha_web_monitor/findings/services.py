@@ -53,6 +53,7 @@ def _service(service: Service, word: Director) -> Iterator[Finding]:
             "Fix or restore another before anything happens to it.",
             [name],
             [{"service": service.name}],
+            suspects=[server.name for server in service.servers],
         )
 
 

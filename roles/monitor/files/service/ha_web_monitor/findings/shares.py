@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from .. import storage
 from ..view import latest
-from .model import Finding, Situation
+from .model import Finding, Situation, some
 
 _STORAGE_WATCHER = "ha-web-glusterfs-watcher"
 
@@ -83,8 +83,9 @@ def _shares(situation: Situation) -> Iterator[Finding]:
             yield Finding(
                 "critical",
                 "storage_gone",
-                f"{share.path} is not mounted on {', '.join(without)}.",
+                f"{share.path} is not mounted on {some(without)}.",
                 f"Check its server {share.server}, and the unit ha-web-storage on those nodes.",
                 without,
                 [{"node": name, "path": share.path} for name in without],
+                suspects=share.server.split(", "),
             )

@@ -1,0 +1,105 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Which mails are due: one for each cause that lasts, and one when it is over; nothing here asks anybody."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from .findings.causes import Cause
+from .findings.model import Finding
+
+LASTING = 45.0  # seconds until a fault is told: longer than the errors of a failover stay in the figures
+OVER = 15.0  # seconds without it until its end is told
+LEFT = 300.0  # seconds after which a consequence that has outlived its cause is a fault of its own
+
+
+class Told(NamedTuple):
+    """The mail that has told of an alert."""
+
+    level: str
+    text: str
+    as_cause: bool
+
+
+class Letter(NamedTuple):
+    """A mail, and all that has been told once it is sent."""
+
+    subject: str
+    body: str
+    told: dict[str, Told]
+
+
+def _alerts(*found: Finding) -> set[str]:
+    """Return what stays the same while the words of findings change."""
+    labels = ({"code": one.code, **alert} for one in found for alert in one.alerts)
+    return {" ".join(f"{name}={value}" for name, value in sorted(one.items())) for one in labels}
+
+
+class Outbox:
+    """Knows what has been told, by alert, and since when this host finds what."""
+
+    def __init__(self) -> None:
+        self.told: dict[str, Told] = {}
+        self._causes: Sequence[Cause] = ()
+        self._now = 0.0
+        self._since: dict[tuple[str, str], float] = {}
+
+    def see(self, causes: Sequence[Cause], now: float) -> None:
+        """Take note of what is wrong now."""
+        self._causes, self._now = causes, now
+        present = {alert for one in causes for alert in _alerts(one.finding, *one.consequences)}
+        facts = [
+            *(("cause", alert) for one in causes for alert in _alerts(one.finding)),
+            *((one.level, alert) for one in causes for alert in _alerts(one.finding)),
+            *(("gone", alert) for alert in self.told if alert not in present),
+        ]
+        self._since = {fact: self._since.get(fact, now) for fact in facts}
+        # What follows later from a cause that was told belongs to its mail.
+        for one in causes:
+            for mail in self._mails(one)[:1]:
+                self.told = dict.fromkeys(_alerts(*one.consequences), mail._replace(as_cause=False)) | self.told
+
+    def due(self) -> Letter | None:
+        """Return the next mail."""
+        for one in self._causes:
+            if any(self._is_news(alert, one.level) for alert in _alerts(one.finding)):
+                return self._letter(one)
+        for text in sorted({one.text for one in self.told.values()}):
+            if all(self._lasts("gone", alert, OVER) for alert, one in self.told.items() if one.text == text):
+                left = _list("Still wrong", [one.finding.text for one in self._causes])
+                rest = {alert: one for alert, one in self.told.items() if one.text != text}
+                return Letter(f"Resolved: {text}", f"This is over: {text}\n{left}", rest)
+        return None
+
+    def _mails(self, cause: Cause) -> list[Told]:
+        return [self.told[alert] for alert in sorted(_alerts(cause.finding)) if alert in self.told]
+
+    def _lasts(self, what: str, alert: str, seconds: float) -> bool:
+        return self._now - self._since.get((what, alert), self._now) >= seconds
+
+    def _is_news(self, alert: str, level: str) -> bool:
+        if not (told := self.told.get(alert)):
+            return self._lasts("cause", alert, LASTING)
+        worse = told.level != "critical" and level == "critical" and self._lasts(level, alert, LASTING)
+        return worse or (not told.as_cause and self._lasts("cause", alert, LEFT))
+
+    def _letter(self, cause: Cause) -> Letter:
+        level, text = cause.level, cause.finding.text
+        # It takes the place of earlier mails about the same cause, so that its end is told once.
+        earlier = {one.text for one in self._mails(cause) if one.as_cause}
+        covered = _alerts(*cause.consequences) | {alert for alert, one in self.told.items() if one.text in earlier}
+        told = dict(self.told)
+        # An alert may stand in two causes. What was told of it stays told, or they would take turns for ever.
+        for alert in covered | (own := _alerts(cause.finding)):
+            before = told.get(alert, Told(level, text, False))
+            told[alert] = Told(
+                "critical" if before.level == "critical" else level, text, before.as_cause or alert in own
+            )
+        below = _list("Consequences", [one["text"] for one in cause.shown()["consequences"]])
+        return Letter(f"{level.capitalize()}: {text}", f"{text}\n\n{cause.finding.remedy}\n{below}", told)
+
+
+def _list(title: str, lines: Sequence[str]) -> str:
+    return f"\n{title}:\n" + "".join(f"- {line}\n" for line in lines) if lines else ""
