@@ -19,7 +19,7 @@ WEB = ["web1", "web2", "web3"]
 SERVICE = "ha-web-monitor"
 NODE = "prometheus-node-exporter"
 _DIRECTOR = [NODE, "ha-web-notify", "ha-web-ipvs-reader", SERVICE, "ha-web-monitor-front", "prometheus"]
-_WEB = [NODE, "prometheus-nginx-exporter", "prometheus-apache-exporter"]
+_WEB = [NODE, "ha-web-sites", "prometheus-nginx-exporter", "prometheus-apache-exporter"]
 UNITS = {**{node: _DIRECTOR for node in DIRECTORS}, **{node: _WEB for node in WEB}, "store1": [NODE]}
 # What systemd-analyze security says of the units, at most: 0 is best, 10 is a unit that may do anything.
 EXPOSED = {

@@ -4,19 +4,11 @@
 
 from __future__ import annotations
 
-import json
-
 from lab.cluster import Cluster
-from lab.measure.monitor import Monitor, codes, of
+from lab.measure.monitor import Monitor, alerts, causes, codes, of
 from lab.report import wait_for
 
 BOOT_S = 90
-
-
-def alerts(cluster: Cluster) -> set[tuple[str, str]]:
-    """Those that are pending or fire, on the director whose page nobody looks at."""
-    said = json.loads(cluster.run("lvs2", "curl --silent --fail http://127.0.0.1:9090/api/v1/alerts"))
-    return {(one["labels"]["alertname"], one["labels"].get("node", "")) for one in said["data"]["alerts"]}
 
 
 def test_nfs_server_stopped(cluster: Cluster, monitor: Monitor) -> None:
@@ -44,7 +36,9 @@ def test_storage_gone(cluster: Cluster, monitor: Monitor) -> None:
         assert {share["state"] for one in state["web"] for share in one["storage"]} == {"gone"}
         assert of(state["storage"], "store1")["reach"] == "down"
         expected = {("HaWebNodeDown", "store1"), ("HaWebStorageGone", "web1")}
-        wait_for("the alerts", lambda: expected <= alerts(cluster), 60, every=1)
+        # On the director whose page nobody looks at.
+        wait_for("the alerts", lambda: expected <= alerts(cluster, "lvs2", "node"), 60, every=1)
+        monitor.wait_until("one cause", lambda seen: [code for code, _below in causes(seen)] == ["storage_down"])
     finally:
         cluster.power_on("store1")
     monitor.wait_until("a state without findings", lambda state: not state["findings"], BOOT_S)

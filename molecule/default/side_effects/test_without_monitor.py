@@ -14,6 +14,7 @@ TRACES = (
     "ls -d /etc/ha-web-monitor /etc/ha-web-exporter /usr/lib/ha-web-* /usr/share/ha-web-* /var/lib/ha-web-monitor"
     " /var/log/ha-web-monitor /var/lib/ha-web-exporter /etc/systemd/system/ha-web-*monitor*"
     " /etc/systemd/system/*/ha-web-*monitor* /etc/systemd/system/prometheus* /etc/nginx/ha-web.d/exporter.conf"
+    " /etc/nginx/ha-web.d/requests.conf /var/log/nginx/ha-web* /etc/systemd/system/ha-web-sites* /run/ha-web-sites"
     " /run/ha-web/*.fifo 2>/dev/null;"
     " ss --no-header --listening --tcp --numeric | grep -E ':(9090|9100|9113|9117|9145|9443) ';"
     " getent passwd ha-web-monitor ha-web-exporter; true"

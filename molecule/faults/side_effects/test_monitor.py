@@ -192,3 +192,13 @@ def test_a_hand_in_the_kernels_table_is_seen(cluster: Cluster, monitor: Monitor)
         assert "web2" in text and "7" in text
     finally:
         cluster.run("lvs1", f"ipvsadm --edit-server -t {server} -g -w 1")
+
+
+def test_checks_of_content_are_no_visitors(cluster: Cluster) -> None:
+    def lines() -> list[int]:
+        counts = "grep --count release.txt access.log; wc --lines <ha-web-requests.log"
+        return [int(one) for one in cluster.run("web3", f"cd /var/log/nginx; {counts}").split()]
+
+    checks, visits = lines()
+    wait_for("more checks", lambda: lines()[0] >= checks + 4, 30)
+    assert lines()[1] == visits

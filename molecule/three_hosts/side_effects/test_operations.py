@@ -13,7 +13,10 @@ from lab import playbook
 from lab.cluster import Cluster
 from lab.faults.hosts import wait_until_whole
 from lab.measure.database import Database, Writes
-from lab.measure.monitor import OPERATOR, Monitor, codes
+from lab.measure.load import Load
+from lab.measure.monitor import OPERATOR, Monitor, causes, codes, of
+from lab.measure.monitor_mail import Mailbox
+from lab.measure.monitor_page import photograph
 from lab.measure.people import People
 from lab.measure.storage import Storage
 
@@ -92,8 +95,15 @@ def test_rehearsal_takes_any_host(cluster: Cluster, tmp_path: Path, host: str) -
     wait_until_whole(cluster)
 
 
-def test_monitor_says_when_the_next_loss_is_one_too_many(cluster: Cluster) -> None:
-    run(cluster, "site", keepalived_restart=True, **MONITORED)
+@pytest.fixture(scope="module")
+def box(cluster: Cluster) -> Mailbox:
+    """The monitor is deployed, and writes to it."""
+    made = Mailbox(cluster)
+    run(cluster, "site", keepalived_restart=True, monitor_mail=made.declared, **MONITORED)
+    return made
+
+
+def test_monitor_says_when_the_next_loss_is_one_too_many(cluster: Cluster, box: Mailbox) -> None:
     monitor = Monitor(cluster, OPERATOR)
     assert monitor.wait_until("no finding", lambda seen: not seen["findings"] and seen, 120)["single_points"] == []
     cluster.shut_down("host3")
@@ -103,5 +113,41 @@ def test_monitor_says_when_the_next_loss_is_one_too_many(cluster: Cluster) -> No
     assert [one["text"] for one in state["single_points"]] == [
         f"{host} has no stand-in left as database, as replicated storage." for host in ("host1", "host2")
     ]
+    monitor.wait_until("one cause", lambda seen: [one["nodes"] for one in seen["causes"]] == [["host3"]], 60)
+    assert "- Replicated storage has 2 of 3 copies" in box.expect("Critical: host3 does not answer")
+    photograph(monitor, "", "monitor-cause")
     cluster.power_on("host3")
     monitor.wait_until("no finding", lambda seen: not seen["findings"], 400)
+    box.expect("Resolved: host3 does not answer")
+
+
+@pytest.mark.usefixtures("box")
+def test_monitor_shows_release_and_maintenance(cluster: Cluster) -> None:
+    monitor, home = Monitor(cluster, OPERATOR), "/srv/applications/blog"
+    [release] = of(monitor.state()["sites"], "blog")["releases"]
+    assert cluster.run("host1", f"readlink {home}/current").strip() == f"releases/{release['release']}"
+    assert release["since"] == min(int(cluster.run(host, f"stat -c %Y {home}/current")) for host in cluster.web)
+    try:
+        cluster.run("host1", f"touch {home}/maintenance.html")
+        monitor.wait_until("the difference", lambda seen: codes(seen) == {"maintenance_differs"})
+        for host in cluster.web:
+            cluster.run(host, f"touch {home}/maintenance.html")
+        monitor.wait_until("the notice", lambda seen: seen["verdict"]["text"].endswith("In maintenance: blog."))
+    finally:
+        for host in cluster.web:
+            cluster.run(host, f"rm --force {home}/maintenance.html")
+
+
+@pytest.mark.usefixtures("upload")
+def test_monitor_blames_the_database_for_failing_pages(cluster: Cluster, box: Mailbox) -> None:
+    monitor = Monitor(cluster, OPERATOR)
+    with Load(cluster, "/", rate=0.5, longest=900):
+        for host in cluster.web:
+            cluster.run(host, "systemctl stop mariadb")
+        monitor.wait_until("one cause", lambda seen: causes(seen) == [("no_writer", {"pages_failing"})], 90)
+        assert "- Pages of blog fail" in box.expect("Critical: The database has no writer")
+        for host in cluster.web:
+            cluster.run(host, "systemctl start --no-block mariadb")
+        box.expect("Resolved: The database has no writer", 400)
+        photograph(monitor, "site/blog", "monitor-site")
+    wait_until_whole(cluster)

@@ -124,6 +124,18 @@ def codes(state: dict[str, Any]) -> set[str]:
     return {one["code"] for one in state["findings"]}
 
 
+def causes(state: dict[str, Any]) -> list[tuple[str, set[str]]]:
+    """Return each cause with its consequences."""
+    return [(one["code"], {below["code"] for below in one["consequences"]}) for one in state["causes"]]
+
+
+def alerts(cluster: Cluster, node: str, label: str, state: str = "") -> set[tuple[str, str]]:
+    """Return the alerts of a node's Prometheus with one of their labels; without a state also those that wait."""
+    said = json.loads(cluster.run(node, "curl --silent --fail http://127.0.0.1:9090/api/v1/alerts"))
+    found = [one["labels"] for one in said["data"]["alerts"] if state in ("", one["state"])]
+    return {(one["alertname"], one.get(label, "")) for one in found}
+
+
 def states_of(state: dict[str, Any]) -> dict[str, str]:
     """Return the VRRP state of each director's first router."""
     return {one["name"]: one["routers"][0]["state"] for one in state["directors"]}

@@ -15,7 +15,7 @@ from ..report import wait_for
 from ..settings import BUILD
 from ..tools.browser import chromium
 from . import ipvs_table
-from .monitor import Monitor
+from .monitor import OPERATOR, Monitor
 
 SECONDS = 15_000
 View = Callable[[str], Page]
@@ -95,6 +95,23 @@ def look(
     assert not strange, f"the browser complains: {strange}"
     foreign = [url for url in asked if not url.startswith((monitor.origin, "data:", "about:"))]
     assert not foreign, f"everything must be the cluster's own: {foreign}"
+
+
+def photograph(monitor: Monitor, view: str, name: str) -> None:
+    """Save a view as a desk and a phone show it. It must fit both."""
+    with chromium({monitor.address: monitor.address}) as found:
+        page = found.new_page(
+            ignore_https_errors=True,
+            http_credentials={"username": OPERATOR[0], "password": OPERATOR[1]},
+            reduced_motion="reduce",
+        )
+        page.goto(f"{monitor.origin}/#/{view}")
+        page.locator("#main > *").first.wait_for()
+        expect(page.locator("#main")).not_to_contain_text("Asking", timeout=SECONDS)
+        for width, suffix in ((1280, ""), (360, "-phone")):
+            page.set_viewport_size({"width": width, "height": 900})
+            page.screenshot(path=BUILD / f"pictures/{name}{suffix}.png", full_page=True)
+            assert page.evaluate("document.documentElement.scrollWidth") <= width
 
 
 def confirm(page: Page, button: str) -> Locator:
