@@ -2,8 +2,9 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 major_changes:
-  - Applications have kinds, which are files that you can copy - ``wordpress``, ``laravel``, ``symfony``, ``mediawiki`` and
-    ``dokuwiki``. With ``administrator``, WordPress gets its database, ``wp-config.php``, salts and installation.
+  - Applications have kinds, which are files that you can copy - ``wordpress``, ``laravel``, ``symfony``,
+    ``mediawiki`` and ``dokuwiki``.
+    With ``administrator``, WordPress gets its database, ``wp-config.php``, salts and installation.
   - "``cache: true`` caches an application's pages for visitors who are not logged in."
 minor_changes:
   - Applications have the new keys ``writable``, ``shared_files``, ``links``, ``each``, ``install``, ``settings``,

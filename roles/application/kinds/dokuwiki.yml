@@ -7,7 +7,7 @@ upload_size: 64m
 shared: [data, conf/local]
 installer: /install.php
 private: [/data, /conf, /bin, /inc, /vendor]
-warm: [/doku.php?do=login]
+warm: ["/doku.php?do=login"]
 setting_format: $conf['{name}'] = {value};
 settings:
   savedir: ./data

@@ -12,7 +12,7 @@ writable: [cache]
 installer: /mw-config
 private: [/images/deleted, /images/temp, /images/lockdir, /cache, /includes, /languages, /maintenance, /tests, /vendor,
           /skins/MinervaNeue/dev-scripts, /LocalSettings.php, /LocalSettings.d]
-warm: [/index.php?title=Special:BlankPage]
+warm: ["/index.php?title=Special:BlankPage"]
 login_cookies: ["*_session", "*Token", "*UserID"]
 secrets: [SECRET_KEY]
 setting_format: ${name} = {value};
