@@ -11,6 +11,7 @@ from .findings.causes import Cause
 from .findings.model import Finding
 
 LASTING = 45.0  # seconds until a fault is told: longer than the errors of a failover stay in the figures
+DEPLOYING = 600.0  # the same for a host that cannot send: a run starts their mailers minutes apart
 OVER = 15.0  # seconds without it until its end is told
 LEFT = 300.0  # seconds after which a consequence that has outlived its cause is a fault of its own
 
@@ -64,7 +65,7 @@ class Outbox:
     def due(self) -> Letter | None:
         """Return the next mail."""
         for one in self._causes:
-            if any(self._is_news(alert, one.level) for alert in _alerts(one.finding)):
+            if any(self._is_news(alert, one) for alert in _alerts(one.finding)):
                 return self._letter(one)
         for text in sorted({one.text for one in self.told.values()}):
             if all(self._lasts("gone", alert, OVER) for alert, one in self.told.items() if one.text == text):
@@ -79,10 +80,10 @@ class Outbox:
     def _lasts(self, what: str, alert: str, seconds: float) -> bool:
         return self._now - self._since.get((what, alert), self._now) >= seconds
 
-    def _is_news(self, alert: str, level: str) -> bool:
+    def _is_news(self, alert: str, cause: Cause) -> bool:
         if not (told := self.told.get(alert)):
-            return self._lasts("cause", alert, LASTING)
-        worse = told.level != "critical" and level == "critical" and self._lasts(level, alert, LASTING)
+            return self._lasts("cause", alert, DEPLOYING if cause.finding.code == "mail_failing" else LASTING)
+        worse = told.level != "critical" and cause.level == "critical" and self._lasts("critical", alert, LASTING)
         return worse or (not told.as_cause and self._lasts("cause", alert, LEFT))
 
     def _letter(self, cause: Cause) -> Letter:

@@ -21,6 +21,7 @@ ONCE = ["Warning: host", "Resolved: host"]
 STORIES = {
     "a moment": ([(40, PAGES), (10,), (40, PAGES)], []),
     "no alert": ([(900, HOST._replace(alerts=()))], []),
+    "another mailer starts late": ([(180, HOST._replace(code="mail_failing"))], []),
     "it lasts": ([(9000, HOST, SERVER)], ONCE),
     "its words change": ([(60, HOST), (900, HOST._replace(text="other"))], ONCE),
     "it flickers": ([(60, HOST), (10,), (90, HOST)], ONCE),
