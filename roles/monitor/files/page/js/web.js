@@ -36,7 +36,7 @@ const row = (app, node) => h('tr', { 'data-key': node.name },
     cell('Opcode memory', memory(node.opcache?.used_bytes, node.opcache?.free_bytes), 'wide'),
     cell('Disk free', bytes(node.disks[0]?.free_bytes), 'figure whole'),
     cell('Storage', storage(node), 'wide'),
-    cell('Exporters', node.reach === 'down' ? badge('down') : exporters(node), 'wide'),
+    cell('Exporters', node.reach === 'ok' ? exporters(node) : badge(node.reach), 'wide'),
     app.state.role === 'operator'
         ? h('td', { class: 'do' }, button(app, 'Clear cache', { action: 'clear_cache', target: node.name })) : null);
 

@@ -162,6 +162,7 @@ def _service(configuration: Configuration, service: Service, found: Sequence[Dir
 
 def _node(configuration: Configuration, tier: Tier, node: Node, scrapes: Scrapes) -> dict[str, Any]:
     seen = scrapes.get((node.name, "node"), NOTHING)
+    shares = configuration.shares if tier.name in ("storage", storage.TIER) else ()
     return {
         "name": node.name,
         "address": node.address,
@@ -172,7 +173,7 @@ def _node(configuration: Configuration, tier: Tier, node: Node, scrapes: Scrapes
         "disks": _disks(seen),
         "units": {one.name: one.state for one in units(tier, node.name, scrapes)},
         "exporters": exporters(tier, node.name, scrapes),
-        "shares": [share.path for share in configuration.shares if node.name in share.server.split(", ")],
+        "shares": [share.path for share in shares if node.name in share.server.split(", ")],
     }
 
 
