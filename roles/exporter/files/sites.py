@@ -26,7 +26,7 @@ QUIET_S = 3600.0  # without a page, after which the last ones say nothing of a s
 APPLICATIONS = Path("/srv/applications")
 NGINX = Path("/etc/nginx/nginx.conf")
 RESULTS = ("pool", "nginx", "cached", "stale", "failed")
-BOUNDS = ("0.001", "0.005", "0.025", "0.05", "0.1", "0.25", "0.5", "1.0", "2.5", "10.0", "60.0", "+Inf")
+BOUNDS = ("0.001", "0.005", "0.025", "0.05", "0.1", "0.25", "0.5", "1.0", "2.5", "5.0", "10.0", "60.0", "+Inf")
 _CACHE = {"HIT": "cached", "STALE": "stale", "UPDATING": "stale"}
 _CHUNK = 2**20
 

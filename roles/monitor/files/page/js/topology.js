@@ -41,7 +41,7 @@ function node(one) {
         s('text', { class: 'detail', x: 14, y: 38 }, shorten(detail, letters + 3)),
         tier ? s('text', { class: 'detail', x: 14, y: 53 }, tier) : null,
         one.held ? s(
-            'g', { class: 'held', transform: `translate(${one.w - 42} ${one.h - 20})` },
+            'g', { class: 'held', transform: `translate(${one.w - 42} ${one.h - (one.w < 110 ? 8 : 20)})` },
             s('rect', { width: 34, height: 14, rx: 7 }), s('text', { x: 17, y: 10.5 }, 'VIP'),
         ) : null,
     );
