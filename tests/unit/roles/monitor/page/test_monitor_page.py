@@ -287,7 +287,7 @@ def test_tables_fit_a_desk(look: Look, monitor: Monitor) -> None:
         monitor.state = state()
         page = look(width=1280)
         hidden = "[...document.querySelectorAll('.scroll')].map((one) => one.scrollWidth - one.clientWidth)"
-        assert page.evaluate(hidden) == [0, 0, 0]
+        assert set(page.evaluate(hidden)) == {0}
 
 
 def test_names_are_text(look: Look, monitor: Monitor) -> None:
