@@ -13,7 +13,8 @@ minor_changes:
   - New playbooks ``maintenance``, ``run`` and ``clear_cache``.
   - "``site`` and ``deploy`` request each application at the VIP, and fail if it answers with a server error."
   - The kind ``wordpress`` installs the PHP extensions that WordPress recommends, and takes uploads of 64 MiB unless
-    ``ha_web_upload_size`` is set. PHP's limit rises for all sites, nginx's only for that one.
+    ``ha_web_upload_size`` is set. PHP's limit rises for all sites, nginx's only for that one. A script that you edit
+    by hand takes up to two seconds to show (``revalidate``).
   - apache - a rule of ``access`` takes ``users`` with passwords.
   - php - ``opcache.revalidate_path`` is off for applications, unless ``php_settings`` has it.
   - In the short form, a site with ``tls`` adds its port to the virtual service.

@@ -65,6 +65,8 @@ class Application:
     # Its own, and that of its kind, which the cluster's overrides.
     upload_size: str = ""
     usual_upload_size: str = ""
+    # Seconds for which PHP trusts a compiled script; 0 leaves that to the server.
+    revalidate: int = 0
     url: str = ""
     private: list[str] = field(default_factory=list)
     access: list[dict[str, Any]] = field(default_factory=list, repr=False)

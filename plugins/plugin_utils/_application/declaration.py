@@ -22,7 +22,7 @@ KEYS = (
     *("name", "kind", "source", "ref", "server_names", "public", "front_controller", "shared", "local", "files"),
     *("once", "once_back", "once_timeout", "hold", "warm", "keep", "sessions", "database"),
     *("writable", "shared_files", "links", "each", "install", "administrator", "title", "url", "settings", "secrets"),
-    *("private", "access", "extensions", "upload_size", "cache", "login_cookies", "uncached"),
+    *("private", "access", "extensions", "upload_size", "cache", "login_cookies", "uncached", "revalidate"),
 )
 _INSIDE = re.compile(r"((?!\.{1,2}/)[A-Za-z0-9_.-]+/)+")
 _PATH = re.compile(r"/[A-Za-z0-9_./-]*")
@@ -108,6 +108,7 @@ def _application(name: str, entry: Entry) -> Application:
         access=access.read(entry),
         upload_size=_size(entry),
         usual_upload_size=_size(Entry(entry.problems, f"{entry.item}, kind", kind, kind)),
+        revalidate=entry.integer("revalidate", (0, 86400), 0),
         cache=_cache(entry),
         login_cookies=entry.words("login_cookies", _COOKIE, "the name of a cookie", "Write session, or user_*."),
         uncached=_urls(entry, "uncached"),

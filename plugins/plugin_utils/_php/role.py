@@ -11,6 +11,7 @@ from dataclasses import asdict
 from typing import Any
 from urllib.parse import urlsplit
 
+from ...module_utils._application.model import Application
 from ...module_utils._problems import Problem, report
 from .._application import derived
 from .._fields import Problems, whole
@@ -36,7 +37,7 @@ def configure(role: Role, version: str = "", available: Sequence[str] = ()) -> d
         "packages": [*packages, "msmtp"] if role.defines("ha_web_mail_relay") else packages,
         "settings": values["settings"],
         "store": store,
-        "releases": [one.folder("").rstrip("/") for one in role.applications],
+        "releases": {one.folder("").rstrip("/"): _release_settings(one) for one in role.applications},
         "uses_database": _uses_database(role),
         "slow_logs_on_glusterfs": [
             pool.name for pool in pools if values["mounts_glusterfs"] and "slowlog" in pool.directives
@@ -98,6 +99,12 @@ def php_pools(values: Mapping[str, Any]) -> list[dict[str, Any]]:
 
 def php_settings(settings: Mapping[str, Any]) -> dict[str, str]:
     return {name: ini(value) for name, value in plain(settings).items()}
+
+
+def _release_settings(application: Application) -> dict[str, Any]:
+    """Apache has resolved the link to the release, so PHP need not."""
+    trusting = {"opcache.revalidate_freq": application.revalidate} if application.revalidate else {}
+    return {"opcache.revalidate_path": "Off", **trusting}
 
 
 def _uses_database(role: Role) -> bool:

@@ -4,6 +4,7 @@
 public: public
 front_controller: /index.php
 extensions: [bcmath, curl, intl, mbstring, xml, zip]
+revalidate: 2
 upload_size: 32m
 database: true
 # It has sessions of its own. Those, and the locks and counters of its cache, must be the same on all servers.

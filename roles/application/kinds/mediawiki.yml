@@ -3,6 +3,7 @@
 ---
 front_controller: /index.php
 extensions: [mysql, apcu, curl, gd, intl, mbstring, xml]
+revalidate: 2
 upload_size: 100m
 database: true
 # They are in its database.
@@ -35,6 +36,9 @@ files:
   LocalSettings.php: |
     <?php
     $wgMainCacheType = $wgSessionCacheType = CACHE_DB;
+    // All read from the writer. The cookie that waits for replicas would keep pages out of the page cache.
+    $wgChronologyProtectorStash = 'none';
+    $wgObjectCaches['none'] = ['class' => EmptyBagOStuff::class];
     $wgCacheDirectory = "$IP/cache";
     wfLoadSkins(array_map(fn ($file) => basename(dirname($file)), glob("$IP/skins/*/skin.json")));
     ${HA_WEB_SETTINGS}

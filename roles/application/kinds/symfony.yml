@@ -4,6 +4,7 @@
 public: public
 front_controller: /index.php
 extensions: [intl, mbstring, xml]
+revalidate: 2
 upload_size: 32m
 uploads: uploads
 local: [var/log]

@@ -3,6 +3,7 @@
 ---
 front_controller: /index.php
 extensions: [mysql, curl, gd, imagick, intl, mbstring, xml, zip]
+revalidate: 2
 upload_size: 64m
 uploads: wp-content/uploads
 installer: /wp-admin/install.php

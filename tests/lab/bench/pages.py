@@ -27,7 +27,7 @@ from .ipvs import table
 from .site import anew
 from .web import HOST, Way, rate
 
-ROUNDS = 30
+ROUNDS = 60
 DEBIAN = "Debian's nginx and PHP-FPM"
 # A second nginx and a second PHP-FPM, with Debian's php.ini, pool and snippet, and without any file of ours.
 _START_DEBIAN = """
@@ -52,6 +52,7 @@ http {
     access_log /var/log/nginx/debian.log;
     server {
         listen 8000;
+        server_name www.example.test;
         root $(realpath /srv/applications/blog/current);
         index index.php;
         location ~ [.]php$ { include snippets/fastcgi-php.conf; fastcgi_pass unix:/run/debian/php.sock; }
@@ -68,9 +69,9 @@ def ways(cluster: Cluster) -> list[Way]:
     """Each takes a number of requests, so that none is left over to slow the next."""
     client, vip, usual = cluster.client, f"http://{cluster.vip}/", "-c 4 -s 60 -t 120"
     return [
-        Way(DEBIAN, client, f"http://{cluster.address(cluster.web[0])}:8000/", False, f"{usual} -n 40"),
-        Way("VIP, past the cache", client, vip, False, f"{usual} -n 40 -C ha_web_uncached=1"),
-        Way("VIP, with the cache", client, vip, False, f"{usual} -n 1000"),
+        Way(DEBIAN, client, f"http://{cluster.address(cluster.web[0])}:8000/", False, f"{usual} -n 20"),
+        Way("VIP, past the cache", client, vip, False, f"{usual} -n 20 -C ha_web_uncached=1"),
+        Way("VIP, with the cache", client, vip, False, f"{usual} -n 400"),
     ]
 
 

@@ -12,6 +12,7 @@ import pytest
 import yaml
 from ansible_collections.lvs.ha_web.plugins.filter.deprecated import apache_errors, nginx_errors
 from ansible_collections.lvs.ha_web.plugins.plugin_utils import _eaccelerator, _firewall, _monitor
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._apache import access
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._apache import hosts as _apache
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._application import declaration as applications
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._application import derived
@@ -66,7 +67,7 @@ KEYS = {
     ("nginx", "pools"): pools.POOL_KEYS,
     ("nginx", "servers"): pools.SERVER_KEYS,
     ("apache", "virtual hosts"): _apache.VIRTUAL_HOST_KEYS,
-    ("apache", "access"): _apache.ACCESS_KEYS,
+    ("apache", "access"): access.KEYS,
     ("apache", "mpm"): tuple(_apache.MPM),
     ("php", "pools"): _php.POOL_KEYS,
     ("eaccelerator", "directives"): _eaccelerator.KNOWN,
@@ -154,7 +155,8 @@ def test_what_is_shown_of_apache_is_right() -> None:
 def test_what_applications_need_is_right(block: dict[str, Any]) -> None:
     block = block["all"]["vars"] if "all" in block else block
     cluster = {name: value for name, value in block.items() if name.startswith("ha_web_")}
-    assert not report_of(short(storage={"store1": "192.0.2.31"}, **cluster))
+    groups = {"database": ["store1"]} if "ha_web_database_vip" in cluster else {}
+    assert not report_of(short(storage={"store1": "192.0.2.31"}, groups=groups, **cluster))
     own = block.get("ha_web_applications")
     virtual = derived.virtual_hosts(block.get("apache_virtual_hosts", []), applications.read(Problems(), own))
     served = [{**one, "tls": TLS} if "tls" in one else one for one in block.get("nginx_sites", [])]

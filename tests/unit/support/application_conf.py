@@ -69,4 +69,4 @@ def php_settings(settings: dict[str, Any]) -> str:
     assert not php_errors({"pools": [{"name": "www"}], "sessions": {}, "extensions": [], "settings": settings})
     own = _yaml("php", "vars/main.yml")["__php_settings"]
     own = {name: value for name, value in own.items() if "{{" not in str(value)}
-    return _render("php", "settings.ini.j2", __php_settings=own, __php_config={"settings": settings, "releases": []})
+    return _render("php", "settings.ini.j2", __php_settings=own, __php_config={"settings": settings, "releases": {}})
