@@ -21,6 +21,7 @@ minor_changes:
 bugfixes:
   - Applications get paths with ``%2F``, which Apache answered with 404.
   - A file of a share that is not mounted gets 503, not 404.
+  - nfs - all shares of a lost server are unmounted together. Each further share used to add five seconds.
 security_fixes:
   - nginx's ``cache`` no longer stores what Apache's ``access`` allows only some addresses to see.
   - In an application's virtual host, a rule of ``access`` for ``/admin`` also holds for ``/index.php/admin``.
