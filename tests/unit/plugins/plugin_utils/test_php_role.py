@@ -16,7 +16,7 @@ def test_packages_follow_extensions_sessions_applications_and_mail() -> None:
     variables = {
         "php_extensions": ["cli", "php-pear"],
         "php_sessions": {"store": "redis", "server": "r1"},
-        "ha_web_applications": [{**SHOP, "kind": "wordpress"}],
+        "ha_web_applications": [{**SHOP, "extensions": "mysql"}],
         "ha_web_mail_relay": "mail",
     }
     packages = configure(role("php", **variables), "8.2")["packages"]
