@@ -299,7 +299,7 @@ def test_stale_pages_without_the_pool_of_php(site: EditedSite) -> None:
 
 def test_storage_is_away(site: EditedSite) -> None:
     photo, one = author(site, "wordpress").upload_photo(), stranger(site, "wordpress")
-    assert one.statuses(photo.replace(".png", "-150x150.png"), "--head") == {200}
+    assert one.statuses(photo.replace(".png", "-150x150.png"), "--output", "/dev/null") == {200}
     site.cluster.run("store1", "systemctl stop nfs-server")
     try:
         for node in site.cluster.web:
@@ -308,7 +308,7 @@ def test_storage_is_away(site: EditedSite) -> None:
         assert "is not mounted. Fix its storage" in site.refused("deploy", application="laravel")
     finally:
         site.cluster.run("store1", "systemctl start nfs-server")
-    wait_for("the photo", lambda: one.statuses(photo, "--head") == {200}, 180)
+    wait_for("the photo", lambda: one.statuses(photo, "--output", "/dev/null") == {200}, 180)
 
 
 def test_command_runs_on_one_server_or_on_all(site: EditedSite) -> None:
