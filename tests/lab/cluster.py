@@ -124,13 +124,18 @@ class Cluster:
         self.directors: list[str] = self.topology["groups"]["directors"]
         self.web: list[str] = self.topology["groups"]["web"]
         self.storage: list[str] = self.topology["groups"]["storage"]
-        self.client: str = self.topology["groups"]["outside"][0]
         self._names: dict[str, str] = description["containers"]
 
     @property
     def nodes(self) -> list[str]:
         """All nodes."""
         return list(self._names)
+
+    @property
+    def client(self) -> str:
+        """The node that plays visitors. Without one outside the cluster, a database host reaches the VIP too."""
+        groups = self.topology["groups"]
+        return str((groups["outside"] or groups["database"])[0])
 
     @property
     def real_servers(self) -> list[str]:
