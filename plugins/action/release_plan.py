@@ -19,7 +19,14 @@ from ansible.plugins.action import ActionBase
 from ..module_utils._application.model import Application, ReleaseError
 from ..plugin_utils._inventory import plain
 from ..plugin_utils._release.moves import moves
-from ..plugin_utils._release.plan import Seen, agreed, findings, plan, refuse_second_installation
+from ..plugin_utils._release.plan import (
+    Seen,
+    agreed,
+    findings,
+    plan,
+    refuse_second_installation,
+    with_former_maintenance,
+)
 from ..plugin_utils._release.secret import former_names, with_secret
 
 
@@ -57,6 +64,7 @@ def _plans(
             its = agreed(moving.get(one.name, []), wanted, copy, given.get("absent", []))
             refuse_second_installation(one, seen[one.name], given.get("absent", []))
             made = plan(one, wanted, seen[one.name], given["hosts"], folder, moves=its)
+            made = with_former_maintenance(made, seen, [other.name for other in applications], given["hosts"])
             yield asdict(with_secret(made, one, seen, former.get(one.name, [])))
         except ReleaseError as error:
             raise ReleaseError(f"{one.name}: {error}") from None

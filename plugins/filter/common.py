@@ -14,6 +14,7 @@ from ansible.constants import config
 from ansible.plugins.loader import callback_loader
 
 from ..plugin_utils._adopt.inventory import adopted
+from ..plugin_utils._application.verdict import application_verdict
 from ..plugin_utils._audit.filters import audit_findings, audit_questions, audit_report
 from ..plugin_utils._interfaces import interface_with
 from ..plugin_utils._inventory import plain, topologies
@@ -22,6 +23,7 @@ from ..plugin_utils._inventory_sources import all_hosts
 from ..plugin_utils._keepalived.pool import changes
 from ..plugin_utils._monitor import monitor_peer_secret, monitor_urls
 from ..plugin_utils._php.role import php_settings
+from ..plugin_utils._release.plan import up_to_date
 from ..plugin_utils._steps.footprint import of_role as footprint
 from ..plugin_utils._topology.tiers import TIERS
 
@@ -56,6 +58,7 @@ class FilterModule:
         return {
             "adopted": adopted,
             "all_hosts": all_hosts,
+            "application_verdict": application_verdict,
             "audit_findings": audit_findings,
             "audit_questions": audit_questions,
             "audit_report": audit_report,
@@ -71,4 +74,5 @@ class FilterModule:
             "topologies": topologies,
             "topology": topology,
             "topology_errors": topology_errors,
+            "up_to_date": up_to_date,
         }

@@ -73,7 +73,6 @@ class Node:
             "has": [name for name in self._releases() if os.path.exists(self._application.archive(name))],
             "free": shutil.disk_usage(disk).free,
             "installed": self._installed.exists(),
-            "maintenance": maintenance.read(self._application),
             **self.in_service(),
             **{"differs": [], "refusal": "", "conflict": ""},
         }
@@ -89,7 +88,10 @@ class Node:
 
     def in_service(self) -> dict[str, Any]:
         """Return the links and the document root that visitors are served by, and which obsolete folders have files."""
-        known = {"secret": secret.fingerprint(self._application.home)}
+        known = {
+            "secret": secret.fingerprint(self._application.home),
+            "maintenance": maintenance.read(self._application),
+        }
         if not self.serving() or self._retired.exists():
             return {**known, "links": {}, "public": None, "filled": [], "in_service": False}
         overlay = Overlay(self._application, self.serving())

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import time
 import uuid
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
@@ -89,6 +89,27 @@ def plan(
     made = replace(made, install=bool(application.install) and not installed, maintenance=_maintenance(seen))
     made = replace(made, working=working, lacking=lacking, switching=switching, moves=list(moves))
     return replace(made, words=list(_words(application, made, wanted, seen)))
+
+
+def with_former_maintenance(
+    made: Plan, seen: Mapping[str, Seen], declared: Collection[str], hosts: Sequence[str]
+) -> Plan:
+    """One application that comes while one leaves may have been renamed, which must not open it to visitors."""
+    serving = {name for name, servers in seen.items() if any(one["in_service"] for one in servers.values())}
+    going = serving.difference(declared)
+    if len(going) != 1 or set(declared) - serving != {made.name}:
+        return made
+    former = _maintenance(seen[going.pop()])
+    if former["page"] == made.maintenance["page"]:
+        return made
+    serial = max(former["serial"], made.maintenance["serial"] + 1)
+    return replace(made, maintenance={**former, "serial": serial}, working=list(hosts))
+
+
+def up_to_date(answers: Sequence[Mapping[str, Any]], name: str) -> list[str]:
+    """Return the servers that have an application's newest release, of those that have answered."""
+    seen = {one["host"]: one["seen"][name] for one in answers if "seen" in one}
+    return [host for host, one in seen.items() if one["release"] == _right(seen)["release"]]
 
 
 def findings(name: str, seen: Seen, host: str) -> Iterator[dict[str, str]]:

@@ -6,9 +6,8 @@
 
 - name: Run the command on servers that have the newest release
   vars:
-    serials: "{{ __application_answers | selectattr('seen', 'defined') | map(attribute='seen') | map('dict2items')
-      | flatten | selectattr('key', 'in', application_names) | map(attribute='value.serial') }}"
-    newest: "{{ __application_hosts | zip(serials) | selectattr('1', 'eq', serials | max) | map('first') }}"
+    newest: "{{ __application_answers | lvs.ha_web.up_to_date(application_names[0])
+      | select('in', __application_hosts) }}"
   when: __application_run.everywhere or inventory_hostname == newest | first | default(__application_first)
   block:
     - name: Fail if the server has missed a release

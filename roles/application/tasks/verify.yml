@@ -14,14 +14,9 @@
   when: __application_leads
   vars:
     cluster: "{{ ha_web_topology.groups }}"
-    states: "{{ __application_hosts | map('extract', hostvars) | subelements('__application_verified.applications') }}"
-    resting: "{{ states | map('last') | rejectattr('state', 'eq', 'live') | unique }}"
-    visits: "{{ __application_config.visits | rejectattr('name', 'in', resting | map(attribute='name')) }}"
-    tried: "{{ __application_visited.results | default([]) }}"
-    visit: "{{ tried | selectattr('answers', 'defined') | first | default({}) }}"
-    unreached: "{{ '' if visit or not visits else 'No host reaches the VIP: '
-      ~ tried | map(attribute='no_connection', default='') | select | unique | join('; ') }}"
-    # With tags or a limit, the directors may not be deployed yet.
+    states: "{{ __application_hosts | map('extract', hostvars, ['__application_verified', 'applications']) }}"
+    resting: "{{ states | flatten | rejectattr('state', 'eq', 'live') | map(attribute='name') }}"
+    visits: "{{ __application_config.visits | rejectattr('name', 'in', resting) }}"
     whole_run: "{{ ansible_limit is not defined and 'all' in ansible_run_tags
       and 'keepalived' not in ansible_skip_tags }}"
   block:
@@ -39,34 +34,11 @@
       # Without it one host that cannot be reached ends the play for all.
       ignore_errors: true
 
-    - name: Fail if an application does not answer
-      ansible.builtin.fail:
-        msg: "{{ report | lvs.ha_web.readable }}"
+    - name: Check the applications' answers
+      ansible.builtin.assert:
+        that: verdict.passed
+        success_msg: "{{ verdict.report | lvs.ha_web.readable }}"
+        fail_msg: "{{ verdict.report | lvs.ha_web.readable }}"
       vars:
-        report: |-
-          {% for line in visit.errors | default([unreached]) | select %}
-          {{ line }}.
-          {% endfor %}
-          {% for host, one in states if one.errors %}
-          {{ one.name }}: on {{ host.inventory_hostname }}, PHP {{ one.errors | join(', ') }}.
-          {% endfor %}
-          All changes of this run are in place. See the application's log, and /var/log/apache2/error.log.
-          To return to the release before: lvs.ha_web.deploy -e application=NAME -e back=true
-      when: visit.errors | default([]) | length > 0 or states | selectattr('1.errors') | length > 0
-        or (unreached != '' and whole_run)
-
-    - name: Show the applications' answers
-      ansible.builtin.debug:
-        msg: "{{ report | lvs.ha_web.readable }}"
-      vars:
-        report: |-
-          {% for line in visit.answers | default([]) %}
-          {{ line }}, asked from {{ visit.item }}
-          {% endfor %}
-          {% for one in resting %}
-          NOT VERIFIED: {{ one.name }} is {{ one.state }}
-          {% endfor %}
-          {% for name in states | map(attribute='1.name') | difference((visits + resting) | map(attribute='name')) %}
-          NOT VERIFIED: no virtual service leads to {{ name }}
-          {% endfor %}
-          {{ unreached and 'NOT VERIFIED. ' ~ unreached }}
+        verdict: "{{ dict(__application_hosts | zip(states)) | lvs.ha_web.application_verdict(
+          visits | map(attribute='name') | list, __application_visited.results | default([]), whole_run) }}"

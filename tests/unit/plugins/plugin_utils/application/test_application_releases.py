@@ -24,6 +24,8 @@ from ansible_collections.lvs.ha_web.plugins.plugin_utils._release.plan import (
     findings,
     plan,
     refuse_second_installation,
+    up_to_date,
+    with_former_maintenance,
 )
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._release.secret import former_names, with_secret
 
@@ -63,7 +65,10 @@ class Servers:
         if page:
             (self.source / "page").write_text(page)
         made = plan(self.application("a"), wanted, self.seen(hosts), hosts, self.folder)
-        return asdict(with_secret(made, self.application("a"), {self.name: self.seen(hosts)}, []))
+        seen = {name: {"a": node.in_service()} for name, node in undeclared(f"{self.folder}/a", [self.name])}
+        seen[self.name] = self.seen(hosts)
+        made = with_former_maintenance(made, seen, [self.name], hosts)
+        return asdict(with_secret(made, self.application("a"), seen, []))
 
     def deploy(self, wanted: str, page: str = "", hosts: str = "ab") -> dict[str, Any]:
         made = self.begin(wanted, page, hosts)
@@ -601,3 +606,18 @@ def test_servers_follow_the_last_switch_of_maintenance(servers: Servers) -> None
     maintenance.switch(servers.application("a"), "", 50)
     servers.deploy("same")
     assert not list(servers.folder.glob("*/shop/maintenance.html"))
+
+
+def test_maintenance_follows_a_rename_and_back(servers: Servers) -> None:
+    for name, page in (("store", "closed"), ("shop", "")):
+        maintenance.switch(servers.application("a"), page, 100)
+        servers.name = name
+        servers.deploy("same")
+        assert {maintenance.read(servers.application(host))["page"] for host in "ab"} == {page}
+        assert not servers.plan("same")["working"]
+
+
+def test_server_that_missed_a_release_is_not_up_to_date(servers: Servers) -> None:
+    servers.deploy("new", "2", hosts="b")
+    answers = [{"host": host, "seen": {"shop": seen}} for host, seen in servers.seen("abc").items()]
+    assert up_to_date([{"unreachable": True}, *answers], "shop") == ["b"]
