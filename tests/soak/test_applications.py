@@ -14,7 +14,8 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 import yaml
 from lab import playbook
-from lab.measure.monitor import OPERATOR
+from lab.measure.load import Load
+from lab.measure.monitor import OPERATOR, causes, of
 from lab.on_call import SHARED, SHOP, Desk
 from lab.report import wait_for
 from lab.settings import BUILD, REPO
@@ -260,3 +261,29 @@ def test_local_folder_becomes_shared_with_its_files_and_local_without(desk: Desk
     desk.run("site", "--extra-vars=application_copy=false")
     assert [name for name in cluster.run("web2", f"ls {var}/").split() if name.startswith("of-")] == ["of-web2"]
     assert "of-both" in cluster.run("store1", "ls /srv/ha-web/exports/shop-var")
+
+
+def test_monitor_knows_of_cached_and_stale_pages_and_maintenance(desk: Desk) -> None:
+    def shows(what: str, state: str, figure: str) -> None:
+        def holds(seen: dict) -> bool:
+            row = of(seen["sites"], "blog")
+            return row["state"] == state and bool(row[figure]) and row["failed"] == 0
+
+        desk.monitor.wait_until(what, holds, 120)
+
+    file = desk.inventory / "group_vars/all.json"
+    declared = json.loads(file.read_text())
+    declared["ha_web_applications"][0]["cache"] = "5s"
+    file.write_text(json.dumps(declared))
+    desk.run("site", "--tags=nginx,application")
+    with Load(desk.cluster, "/hello/", rate=2, longest=600):
+        desk.monitor.wait_until(
+            "hits on both servers", lambda seen: all(x["cached"] for x in of(seen["sites"], "blog")["servers"]), 90
+        )
+        desk.cluster.run("db1", "systemctl stop mariadb")
+        shows("stale pages", "failing", "stale")
+        desk.monitor.wait_until("one cause", lambda seen: causes(seen) == [("no_writer", {"pages_failing"})], 90)
+        desk.cluster.run("db1", "systemctl start mariadb")
+        shows("cached pages", "ok", "cached")
+        desk.run("maintenance", "--extra-vars=application=blog state=on")
+        shows("maintenance", "maintenance", "requests_per_second")

@@ -27,7 +27,8 @@ APPLICATIONS = Path("/srv/applications")
 NGINX = Path("/etc/nginx/nginx.conf")
 RESULTS = ("pool", "nginx", "cached", "stale", "failed")
 BOUNDS = ("0.001", "0.005", "0.025", "0.05", "0.1", "0.25", "0.5", "1.0", "2.5", "5.0", "10.0", "60.0", "+Inf")
-_CACHE = {"HIT": "cached", "STALE": "stale", "UPDATING": "stale"}
+# STALE takes the place of a page that has failed.
+_CACHE = {"HIT": "cached", "UPDATING": "cached", "STALE": "stale"}
 _CHUNK = 2**20
 
 
@@ -92,8 +93,9 @@ class Site:
     def tick(self, now: float) -> Counter[str]:
         """Return the counts of the last RECENT_S seconds."""
         new = self.total - self._past[-1][1]
-        if new["pool"] or new["failed"]:
-            self.failed_in_a_row = 0 if new["pool"] else (self.failed_in_a_row or 0) + new["failed"]
+        failed = new["failed"] + new["stale"]
+        if new["pool"] or failed:
+            self.failed_in_a_row = 0 if new["pool"] else (self.failed_in_a_row or 0) + failed
             self._last_page = now
         elif now - self._last_page > QUIET_S:
             self.failed_in_a_row = None

@@ -17,6 +17,8 @@ from .view import NOTHING, Scrapes, Seen, file_age, latest
 _LIMIT = 15.0  # seconds until the figures are stale
 # Pages fail where this many have, and they are this share of all pages.
 _FAILURES, _SHARE = 5, 0.05
+# The cache hides a failure from visitors, and must not hide it from operators.
+_FAILED = ("failed", "stale")
 
 
 @dataclass
@@ -79,7 +81,7 @@ def _sum(servers: Collection[Served], *results: str) -> float:
 
 def _many_fail(servers: Collection[Served]) -> bool:
     """Files and cached pages are left out: thousands of them would hide that nobody can log in."""
-    return _sum(servers, "failed") >= max(_FAILURES, _SHARE * _sum(servers, "failed", "pool"))
+    return _sum(servers, *_FAILED) >= max(_FAILURES, _SHARE * _sum(servers, *_FAILED, "pool"))
 
 
 def failing(site: Site) -> list[str]:
@@ -90,7 +92,7 @@ def failing(site: Site) -> list[str]:
     if all(rows.values()) and sum(rows.values()) >= _FAILURES:
         return list(rows)
     if _many_fail(serving.values()):
-        return [name for name, one in serving.items() if one.results.get("failed")]
+        return [name for name, one in serving.items() if _sum([one], *_FAILED)]
     return [name for name, one in serving.items() if _many_fail([one])]
 
 

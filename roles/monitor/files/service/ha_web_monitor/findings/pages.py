@@ -22,8 +22,8 @@ def find(situation: Situation) -> Iterator[Finding]:
             "critical",
             "pages_failing",
             f"Pages of {some(list(failing))} fail on {'all servers' if nodes == web else some(nodes)}.",
-            f"Visitors get status 5xx. Look into /var/log/apache2/error.log and /var/log/nginx/error.log on {nodes[0]},"
-            " and at the database. If it began with a release, roll that back.",
+            "Visitors get status 5xx, or stale pages. Look into /var/log/apache2/error.log and /var/log/nginx/error.log"
+            f" on {nodes[0]}, and at the database. If it began with a release, roll that back.",
             nodes,
             [{"site": name} for name in failing],
         )
