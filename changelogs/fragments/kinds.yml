@@ -8,8 +8,8 @@ major_changes:
   - "``cache: true`` caches an application's pages for visitors who are not logged in."
 minor_changes:
   - Applications have the new keys ``writable``, ``shared_files``, ``links``, ``each``, ``install``, ``settings``,
-    ``secrets``, ``private``, ``access``, ``extensions``, ``upload_size``, ``title`` and ``url``. If you have a cache
-    such as ``var/cache`` in ``local``, move it to ``writable``.
+    ``secrets``, ``private``, ``access``, ``htaccess``, ``extensions``, ``upload_size``, ``title`` and ``url``.
+    If you have a cache such as ``var/cache`` in ``local``, move it to ``writable``.
   - New playbooks ``maintenance``, ``run`` and ``clear_cache``.
   - "``site`` and ``deploy`` request each application at the VIP, and fail if it answers with a server error."
   - The kind ``wordpress`` installs the PHP extensions that WordPress recommends, and takes uploads of 64 MiB unless

@@ -93,7 +93,7 @@ def test_one_run_installs_all(site: EditedSite) -> None:
     site.run("site", "--check")
     said = site.run("site", "--diff", "-vvv")
     assert len(re.findall("status 200, asked from client", said)) == len(AUTHORS)
-    assert not [one for one in re.findall(r"\[WARNING\].*", said) if "/plugins/akismet. " not in one]
+    assert not re.findall(r"\[WARNING\].*", said)
     kept = site.cluster.run("web1", "cat /srv/applications/*/secret").split()
     kept += re.findall(r"\w{32}", as_php(site, "laravel", "cat .env"))
     assert len(set(kept)) == 6
@@ -138,6 +138,11 @@ def test_stranger_gets_nothing_private(site: EditedSite, kind: str, folder: str,
     for path in private:
         for spelling in (path, f"/{path}", f"/a/..{path}", f"/%{ord(path[1]):x}{path[2:]}"):
             assert one.ask(spelling).status in (403, 404), spelling
+
+
+def test_htaccess_of_a_plugin_holds(site: EditedSite) -> None:
+    one, wanted = stranger(site, "wordpress"), {"readme.txt": {403}, "wrapper.php": {403}, "_inc/akismet.css": {200}}
+    assert {path: one.statuses(f"/wp-content/plugins/akismet/{path}") for path in wanted} == wanted
 
 
 def test_mediawiki_finds_what_was_saved(site: EditedSite) -> None:
@@ -258,15 +263,65 @@ def test_passwords_and_addresses(site: EditedSite) -> None:
     assert blog.statuses("/sample-page/") == {200}
     assert "403 Forbidden" in site.cluster.run("web1", f"curl --silent --insecure {blog.url}/sample-page/")
     site.run("audit", "--limit=web")
+
+
+def further_keys(name: str, number: int) -> dict:
+    """Of Symfony, each with a value that depends on the arguments."""
+    page = (
+        "<?php echo '${HA_WEB_URL} ', strlen('${KEY}'), ' ', ini_get('opcache.revalidate_freq'), ' ', count($_FILES);"
+    )
+    return {
+        "files": {
+            "public/keys.php": page.replace("KEY", name.upper()),
+            **{f"public/{one}/.htaccess": "Require all denied" for one in ("old", "new")},
+            **{f"public/{one}{ending}": one for one in ("old", "new") for ending in (".txt", "/a.txt")},
+        },
+        "secrets": [name.upper()],
+        "links": {"public/link.txt": f"public/{name}.txt"},
+        "private": [f"/{name}.txt"],
+        "htaccess": [f"/{name}"],
+        "writable": [f"var/{name}"],
+        "shared_files": ["config/motto.txt", f"config/{name}.txt"],
+        "url": f"http://symfony.example.test:{number}",
+        "upload_size": f"{number}m",
+        "revalidate": number,
+        "access": [{"path": "/me", "users": {"guest": name}}],
+    }
+
+
+def written_by_php(site: EditedSite) -> set[str]:
+    paths = "var/old/a var/new/a config/old.txt config/new.txt config/motto.txt"
+    return set(as_php(site, "symfony", f"for one in {paths}; do ! touch $one 2>/dev/null || echo $one; done").split())
+
+
+@pytest.mark.parametrize(("name", "other", "number"), [("old", "new", 1), ("new", "old", 70)])
+def test_keys_are_added_and_changed(site: EditedSite, name: str, other: str, number: int) -> None:
+    declared(site, "symfony").update(further_keys(name, number))
+    assert f"Open: /{other}. " in site.run("site", WEB_TIER)
+    one = stranger(site, "symfony")
+    site.cluster.run("client", f"truncate --size {number}000000 /tmp/fits; truncate --size {number + 1}M /tmp/large")
+    assert one.ask("/keys.php", "--form", "a=@/tmp/fits").text == f"{one.url}:{number} 32 {number} 1"
+    assert one.ask("/keys.php", "--form", "a=@/tmp/large").status == 413
+    one.wait_until_all("/link.txt", lambda answer: answer.text == name)
+    for ending in (".txt", "/a.txt"):
+        assert (one.statuses(f"/{name}{ending}"), one.statuses(f"/{other}{ending}")) == ({403}, {200})
+    assert [one.statuses("/me", "--user", f"guest:{word}") for word in (name, other)] == [{200}, {401}]
+    assert written_by_php(site) == {f"var/{name}/a", f"config/{name}.txt", "config/motto.txt"}
+
+
+def test_settings_change_and_keys_go(site: EditedSite) -> None:
+    for key in further_keys("", 0):
+        del declared(site, "symfony")[key]
     for kind in AUTHORS:
         declared(site, kind).pop("access", None)
-
-
-def test_settings_change_and_protection_goes(site: EditedSite) -> None:
     declared(site, "laravel")["title"] = "Another"
     declared(site, "wordpress")["cache"] = "1s"
     declared(site, "mediawiki")["cache"] = False
-    site.run("site", WEB_TIER)
+    assert "symfony-shared-files is no longer part of it, and keeps its files" in site.run("site", f"{WEB_TIER},nfs")
+    assert site.cluster.run("store1", "cat /srv/ha-web/exports/symfony-shared-files/config/motto.txt") == "Second words"
+    assert not written_by_php(site)
+    for path in ("/keys.php", "/link.txt", "/new.txt", "/new/a.txt"):
+        assert stranger(site, "symfony").statuses(path) == {404}, path
     assert {one.text for one in stranger(site, "laravel").everywhere("/admin/users")} == {"first view of Another"}
     assert "x-cache" not in stranger(site, "mediawiki").ask("/wiki/Main_Page").headers
     assert "ha-web-users" not in site.cluster.run("web1", "ls /etc/apache2")
@@ -351,11 +406,14 @@ def test_maintenance_reaches_a_server_that_was_off_and_a_new_one(site: EditedSit
     assert is_unchanged(site.run("maintenance", application="laravel", state="off"))
 
 
-def test_renamed_application_keeps_its_secrets(site: EditedSite) -> None:
+def test_renamed_application_keeps_its_secrets_and_its_maintenance(site: EditedSite) -> None:
     """Its notes and its cookies are encrypted."""
     one = author(site, "laravel")
+    site.run("maintenance", application="laravel", state="on")
     declared(site, "laravel").update(name="shop", database="laravel")
-    site.run(application_copy=True)
+    assert "NOT VERIFIED: shop is in maintenance" in site.run(application_copy=True)
+    assert one.statuses() == {503}
+    site.run("maintenance", application="shop", state="off")
     assert one.is_known_everywhere()
     assert {answer.text for answer in one.everywhere("/notes")} == {"Second words"}
 

@@ -69,6 +69,7 @@ class Application:
     revalidate: int = 0
     url: str = ""
     private: list[str] = field(default_factory=list)
+    htaccess: list[str] = field(default_factory=list)
     access: list[dict[str, Any]] = field(default_factory=list, repr=False)
     # How long a page is cached; empty for no cache.
     cache: str = ""

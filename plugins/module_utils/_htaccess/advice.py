@@ -30,6 +30,7 @@ class Site:
         self._writable = writable
         # nginx always leaves these to Apache.
         self._guarded = [rule["path"].rstrip("/") for rule in host["access"] if "adds" in rule]
+        self._guarded += host["htaccess"]
         self._nginx_files = None if nginx_files is None else [path.rstrip("/") for path in nginx_files]
 
     def folders(self) -> list[Folder]:
@@ -64,10 +65,17 @@ class Site:
         if kind == LINK:
             return "no_php" if self._runs_uploads(url) else ""
         if kind in (FORBIDS, REWRITES) and _within(url, self._host["access_only"]):
-            return "rules" if kind == FORBIDS or self._overrides_at(url) else ""
+            return self._remedy_of_rules(url, kind)
         if kind == REWRITES or (kind == SCRIPTS and not self._runs_scripts(url)):
             return ""
         return self._remedy_of_denial(url, kind)
+
+    def _remedy_of_rules(self, url: str, kind: str) -> str:
+        """Where an .htaccess can only say who gets in."""
+        if kind == REWRITES and not self._overrides_at(url):
+            return ""
+        is_code = _within(url, self._host["htaccess"]) and self._runs_scripts(url)
+        return "allow_override" if is_code else "rules"
 
     def _remedy_of_denial(self, url: str, kind: str) -> str:
         served = kind == SCRIPTS or self._reaches_apache(url)

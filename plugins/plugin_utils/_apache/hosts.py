@@ -54,8 +54,9 @@ _Pools = Mapping[str, Mapping[str, Any]] | None
 class VirtualHost:
     """One virtual host; php_socket is empty where it has no PHP.
 
-    Two fields are internal, and for the virtual hosts of applications. With root_scripts_only, no script runs that
+    Three fields are internal, and for the virtual hosts of applications. With root_scripts_only, no script runs that
     somebody else owns. access_only has the folders, by URL, in which an .htaccess can only say who gets in.
+    htaccess has those that the application names for that; nginx serves none of their files.
     """
 
     name: str
@@ -78,6 +79,7 @@ class VirtualHost:
     raw: Sequence[str]
     root_scripts_only: bool = False
     access_only: Mapping[str, str] = field(default_factory=dict)
+    htaccess: Sequence[str] = ()
 
     @property
     def endpoint(self) -> str:
@@ -218,13 +220,22 @@ def _host(entry: Entry, name: str, defaults: Mapping[str, Any], pools: _Pools, s
 
 def _of_application(host: VirtualHost, shares: Sequence[str]) -> VirtualHost:
     """Root owns all of a release, so what somebody else owns was written by PHP. An empty no_php trusts that too."""
+    urls = [*shared({"": host.document_root, **host.aliases}, shares), *host.no_php]
+    access_only = _access_only(host, urls, trusted=not host.no_php)
+    return replace(host, root_scripts_only=bool(host.no_php), access_only=access_only)
+
+
+def with_htaccess(host: VirtualHost, urls: Sequence[str]) -> VirtualHost:
+    """Let the .htaccess files in these folders of a release say who gets in."""
+    return replace(host, htaccess=urls, access_only={**host.access_only, **_access_only(host, urls, trusted=True)})
+
+
+def _access_only(host: VirtualHost, urls: Sequence[str], trusted: bool) -> dict[str, str]:
     folders = {"": host.document_root, **host.aliases}
-    urls = [*shared(folders, shares), *host.no_php]
-    if not host.no_php and host.allow_override != "None":
+    if trusted and host.allow_override != "None":
         # They stay with allow_override, which does not reach aliases.
         urls = [url for url in urls if _alias(folders, url)]
-    access_only = {url: folders[alias] + url.removeprefix(alias) for url in urls for alias in [_alias(folders, url)]}
-    return replace(host, root_scripts_only=bool(host.no_php), access_only=access_only)
+    return {url: folders[alias] + url.removeprefix(alias) for url in urls for alias in [_alias(folders, url)]}
 
 
 def _alias(folders: Mapping[str, str], url: str) -> str:

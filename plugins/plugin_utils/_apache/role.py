@@ -19,12 +19,13 @@ from .._fields import whole
 from .._inventory import plain
 from .._role import Role
 from . import access
-from .hosts import LOOPBACK, OWN_PORTS, VirtualHost, endpoint, mpm, occupied, read, taken
+from .hosts import LOOPBACK, OWN_PORTS, VirtualHost, endpoint, mpm, occupied, read, taken, with_htaccess
 
 # What the module htaccess_info is given: not env and the like, which may hold secrets.
 _SEARCHED = (
     *("name", "document_root", "php_socket", "no_php", "allow_override", "aliases", "root_scripts_only"),
     "access_only",
+    "htaccess",
 )
 _OBSOLETE = Problem(
     "apache_php_socket",
@@ -81,7 +82,8 @@ def _guarded(host: VirtualHost, application: Application) -> VirtualHost:
         *({**one, "expression": spelt(one["path"])} for one in sorted(application.access, key=itemgetter("path"))),
         *({"path": one, "allow": []} for one in derived.private(application)),
     ]
-    return replace(host, access=[*host.access, *({**one, "adds": True} for one in rules)])
+    host = replace(host, access=[*host.access, *({**one, "adds": True} for one in rules)])
+    return with_htaccess(host, [url.rstrip("/") for url in application.htaccess])
 
 
 def _searched(host: VirtualHost) -> dict[str, Any]:

@@ -22,7 +22,7 @@ KEYS = (
     *("name", "kind", "source", "ref", "server_names", "public", "front_controller", "shared", "local", "files"),
     *("once", "once_back", "once_timeout", "hold", "warm", "keep", "sessions", "database"),
     *("writable", "shared_files", "links", "each", "install", "administrator", "title", "url", "settings", "secrets"),
-    *("private", "access", "extensions", "upload_size", "cache", "login_cookies", "uncached", "revalidate"),
+    *("private", "access", "htaccess", "extensions", "upload_size", "cache", "login_cookies", "uncached", "revalidate"),
 )
 _INSIDE = re.compile(r"((?!\.{1,2}/)[A-Za-z0-9_.-]+/)+")
 _PATH = re.compile(r"/[A-Za-z0-9_./-]*")
@@ -105,6 +105,7 @@ def _application(name: str, entry: Entry) -> Application:
         not_undone=str(entry.get("not_undone", "")),
         url=entry.match("url", _URL, "the address of a site", "Write https://www.example.org.").lower().rstrip("/"),
         private=_urls(entry, "private"),
+        htaccess=_urls(entry, "htaccess"),
         access=access.read(entry),
         upload_size=_size(entry),
         usual_upload_size=_size(Entry(entry.problems, f"{entry.item}, kind", kind, kind)),

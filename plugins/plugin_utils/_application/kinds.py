@@ -19,7 +19,7 @@ SECTIONS = {"with_administrator": "administrator", "with_cache": "cache"}
 OWN_KEYS = ("uploads", "installer", "setting_format", "not_undone")
 _FOLDERS = ("shared", "local", "writable", "shared_files")
 # An application adds to these. Any other key replaces the kind's.
-_ADDED = (*_FOLDERS, "private", "secrets", "extensions", "login_cookies", "uncached")
+_ADDED = (*_FOLDERS, "private", "htaccess", "secrets", "extensions", "login_cookies", "uncached")
 _MERGED = ("files", "links", "settings")
 _LISTS = (*_ADDED, "server_names", "hold", "warm")
 _LARGEST = 1 << 20

@@ -95,7 +95,8 @@ def _values(role: Role) -> dict[str, Any]:
     return values | {
         "sites": derived.sites(values["sites"], role.applications, size_declared),
         "applications": {
-            one.name: Served(one, [*derived.private(one), *derived.guarded(one, hosts)]) for one in role.applications
+            one.name: Served(one, [*derived.private(one), *one.htaccess, *derived.guarded(one, hosts)])
+            for one in role.applications
         },
         "mount_points": derived.mount_points(role.node.get("mounts", []), role.applications),
         "listeners": _listeners(role),

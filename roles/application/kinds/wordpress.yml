@@ -34,6 +34,7 @@ not_undone: WordPress before 6.8 cannot check the password of anybody who has lo
 with_administrator:
   database: true
   private: [/wp-config.php, /wp-content/debug.log]
+  htaccess: [/wp-content/plugins/akismet]
   secrets: [AUTH_KEY, SECURE_AUTH_KEY, LOGGED_IN_KEY, NONCE_KEY,
             AUTH_SALT, SECURE_AUTH_SALT, LOGGED_IN_SALT, NONCE_SALT]
   settings:

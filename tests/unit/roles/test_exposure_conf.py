@@ -12,6 +12,7 @@ import json
 import os
 import subprocess
 import sys
+from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
@@ -20,6 +21,7 @@ from ansible_collections.lvs.ha_web.plugins.filter.deprecated import apache_conf
 from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.advice import Site
 from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.denials import denials
 from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.search import Found
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._apache import hosts
 from unit.support.nginx_examples import TLS
 
 TESTS = Path(__file__).resolve().parents[2]
@@ -199,4 +201,19 @@ def test_advice(keys: dict[str, Any], nginx_files: list[str] | None, url: str, k
     values = {"virtual_hosts": [{"name": "site", **keys}], "applications": ["app"], "shares": writable}
     [host] = apache_configuration(values)["virtual_hosts"]
     told = "".join(Site(host, writable, nginx_files).warnings([Found(host["name"], url, kind)]))
+    assert words in told if words else not told
+
+
+@pytest.mark.parametrize(
+    ("override", "kind", "words"),
+    [
+        ("None", "some", ""),
+        ("None", "rewrites", ""),
+        ("None", "forbids", "allow_override: All"),
+        ("All", "forbids", ""),
+    ],
+)
+def test_advice_for_a_folder_of_htaccess(override: str, kind: str, words: str) -> None:
+    [host] = hosts.read({"virtual_hosts": [{"name": "app", "allow_override": override}], "applications": ["app"]})[0]
+    told = "".join(Site(asdict(hosts.with_htaccess(host, ["/lib"])), [], []).warnings([Found("app", "/lib/a", kind)]))
     assert words in told if words else not told
