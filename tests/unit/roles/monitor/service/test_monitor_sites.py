@@ -34,8 +34,9 @@ GONE = WEB.replace('www"} 1', 'www"} 0')
 WITHOUT_WEB2 = directors(*(one.but(checks={"web1": 1, "web2": 0}, weights={WEB_1: 1}) for one in (MASTER, BACKUP)))
 
 
-def web(good=0, failed=0, cached=0, ago=0, text=WEB):
+def web(good=0, failed=0, cached=0, *, stale=0, ago=0, text=WEB):
     lines = {b"blog 200 0.070 - 200": good, b"blog 500 0.070 - 500": failed, b"blog 200 0.000 HIT -": cached}
+    lines[b"blog 200 0.070 STALE 500"] = stale
     counted = Sites()
     counted.metrics(["blog"], Counter(lines), 0)
     return seen(text + counted.metrics(["blog"], Counter(), ago))
@@ -46,6 +47,8 @@ VISITS = {
     "a few errors": (web(900, 20), web(3, 2), "ok", []),
     "all fail": (web(0, 8), web(0, 7), "failing", ["c pages_failing"]),
     "behind the cache": (web(1, 3, 9000), web(0, 3, 9000), "failing", ["c pages_failing"]),
+    "stale pages": (web(1, stale=3), web(stale=3), "failing", ["c pages_failing"]),
+    "the last pages were stale": (web(stale=5, ago=600), web(), "failing", ["c pages_failing"]),
     "one server fails": (web(900), web(0, 5), "failing", ["c pages_failing"]),
     "the last visitors failed": (web(0, 3, ago=600), web(0, 2, ago=600), "failing", ["c pages_failing"]),
     "and the next did not": (web(0, 9, ago=600), web(1), "ok", []),
