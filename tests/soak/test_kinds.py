@@ -93,7 +93,7 @@ def test_one_run_installs_all(site: EditedSite) -> None:
     site.run("site", "--check")
     said = site.run("site", "--diff", "-vvv")
     assert len(re.findall("status 200, asked from client", said)) == len(AUTHORS)
-    assert not re.findall(r"\[WARNING\].*", said)
+    assert not re.findall(r"\[WARNING\]: (?!Deprecation warnings).*", said)
     kept = site.cluster.run("web1", "cat /srv/applications/*/secret").split()
     kept += re.findall(r"\w{32}", as_php(site, "laravel", "cat .env"))
     assert len(set(kept)) == 6

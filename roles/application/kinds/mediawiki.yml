@@ -64,7 +64,8 @@ install: |
   php maintenance/sql.php --query="TRUNCATE ${wgDBprefix}searchindex"
   php maintenance/sql.php --query="ALTER TABLE ${wgDBprefix}searchindex ENGINE=InnoDB"
   php maintenance/rebuildtextindex.php
-once: php maintenance/update.php --quick
+# Without --nopurge it empties the object cache, which holds the sessions.
+once: php maintenance/update.php --quick --nopurge
 not_undone: An older MediaWiki may not run on the tables of a newer one. Then restore a backup of the database.
 
 with_cache:
