@@ -35,7 +35,10 @@ settings:
 files:
   LocalSettings.php: |
     <?php
-    $wgMainCacheType = $wgSessionCacheType = CACHE_DB;
+    $wgMainCacheType = CACHE_DB;
+    // Sessions have a table of their own, because update.php empties objectcache at each release.
+    $wgSessionCacheType = 'sessions';
+    $wgObjectCaches['sessions'] = ['class' => SqlBagOStuff::class, 'tableName' => 'ha_web_sessions'];
     // All read from the writer. The cookie that waits for replicas would keep pages out of the page cache.
     $wgChronologyProtectorStash = 'none';
     $wgObjectCaches['none'] = ['class' => EmptyBagOStuff::class];
@@ -51,7 +54,8 @@ install: |
   $table = getenv("wgDBprefix") . "page";
   $exists = in_array([$table], $database->query("SHOW TABLES")->fetch_all());
   echo $exists ? $database->query("SELECT 1 FROM `$table` LIMIT 1")->num_rows : 0;')
-  test "$pages" = 0 || exit 0
+  sessions="CREATE TABLE IF NOT EXISTS ${wgDBprefix}ha_web_sessions LIKE ${wgDBprefix}objectcache"
+  test "$pages" = 0 || exec php maintenance/sql.php --query="$sessions"
   work=$(mktemp --directory)
   trap 'rm -r "$work"' EXIT
   printenv wgDBpassword >"$work/database"
@@ -59,13 +63,13 @@ install: |
   MW_CONFIG_FILE=$work/LocalSettings.php php maintenance/install.php --confpath="$work" --lang="$wgLanguageCode" \
     --dbserver="$wgDBserver" --dbname="$wgDBname" --dbprefix="$wgDBprefix" --dbuser="$wgDBuser" \
     --dbpassfile="$work/database" --passfile="$work/administrator" Wiki "$HA_WEB_ADMIN_NAME"
+  php maintenance/sql.php --query="$sessions"
   php maintenance/resetUserEmail.php --no-reset-password "$HA_WEB_ADMIN_NAME" "$HA_WEB_ADMIN_EMAIL"
   # Its search index is a MyISAM table, which Galera does not replicate.
   php maintenance/sql.php --query="TRUNCATE ${wgDBprefix}searchindex"
   php maintenance/sql.php --query="ALTER TABLE ${wgDBprefix}searchindex ENGINE=InnoDB"
   php maintenance/rebuildtextindex.php
-# Without --nopurge it empties the object cache, which holds the sessions.
-once: php maintenance/update.php --quick --nopurge
+once: php maintenance/update.php --quick
 not_undone: An older MediaWiki may not run on the tables of a newer one. Then restore a backup of the database.
 
 with_cache:
