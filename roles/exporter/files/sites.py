@@ -71,6 +71,9 @@ def result(status: int, cache: str, upstream: str) -> str:
     # 501 and 505 refuse a client's method or protocol. nginx's own 503 is declared: maintenance, or a route.
     if status >= 500 and status not in (501, 505) and (status, upstream) != (503, "-"):
         return "failed"
+    # Nothing has failed: the page is being renewed in the background.
+    if (cache, upstream) == ("STALE", "-"):
+        return "cached"
     return _CACHE.get(cache, "nginx" if upstream == "-" else "pool")
 
 

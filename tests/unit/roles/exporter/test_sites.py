@@ -46,6 +46,7 @@ def test_sites_are_those_of_nginx(tmp_path: Path) -> None:
         ("503 0.000 - -", "nginx"),
         ("200 0.000 HIT -", "cached"),
         ("200 0.000 UPDATING -", "cached"),
+        ("200 0.000 STALE -", "cached"),
         ("200 0.010 STALE 500", "stale"),
         ("500 0.000 - -", "failed"),
         ("503 0.010 - 503", "failed"),
