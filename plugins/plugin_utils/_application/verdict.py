@@ -40,7 +40,8 @@ def application_verdict(states: States, visited: Sequence[str], results: Results
 
 
 def _verdict(passed: bool, *lines: str) -> dict[str, Any]:
-    return {"passed": passed, "report": "\n".join(lines)}
+    # Ansible wraps a line that has no end.
+    return {"passed": passed, "report": "".join(f"{line}\n" for line in lines)}
 
 
 def _errors_of_php(states: States) -> Iterator[str]:

@@ -42,5 +42,5 @@ def test_what_was_not_visited_is_named_once() -> None:
     states = {"web1": [LIVE, inner], "web2": [{**LIVE, "state": "in maintenance"}, inner]}
     assert application_verdict(states, [], [], True) == {
         "passed": True,
-        "report": "NOT VERIFIED: blog is in maintenance\nNOT VERIFIED: no virtual service leads to inner",
+        "report": "NOT VERIFIED: blog is in maintenance\nNOT VERIFIED: no virtual service leads to inner\n",
     }
