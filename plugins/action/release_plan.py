@@ -27,6 +27,7 @@ from ..plugin_utils._release.plan import (
     refuse_second_installation,
     with_former_maintenance,
 )
+from ..plugin_utils._release.rename import possible_rename
 from ..plugin_utils._release.secret import former_names, with_secret
 
 
@@ -55,8 +56,10 @@ def _plans(
     applications: Sequence[Application], seen: Mapping[str, Seen], given: Mapping[str, Any]
 ) -> Iterator[dict[str, Any]]:
     wanted, copy = given["wanted"], given.get("copy")
-    moving = {} if copy is False else moves(applications, {name: list(one.values()) for name, one in seen.items()})
-    former = former_names(applications, seen)
+    rename = possible_rename([one.name for one in applications], seen)
+    said = {name: list(one.values()) for name, one in seen.items()}
+    moving = {} if copy is False else moves(applications, said, rename)
+    former = former_names(applications, seen, rename)
     for one in applications:
         # Ansible removes it when it ends.
         folder = Path(mkdtemp(dir=constants.DEFAULT_LOCAL_TMP))
@@ -64,7 +67,7 @@ def _plans(
             its = agreed(moving.get(one.name, []), wanted, copy, given.get("absent", []))
             refuse_second_installation(one, seen[one.name], given.get("absent", []))
             made = plan(one, wanted, seen[one.name], given["hosts"], folder, moves=its)
-            made = with_former_maintenance(made, seen, [other.name for other in applications], given["hosts"])
+            made = with_former_maintenance(made, seen, rename, given["hosts"])
             yield asdict(with_secret(made, one, seen, former.get(one.name, [])))
         except ReleaseError as error:
             raise ReleaseError(f"{one.name}: {error}") from None

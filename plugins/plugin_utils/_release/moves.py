@@ -11,6 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ...module_utils._application.model import Application, Move, ReleaseError, is_below
+from .rename import Rename
 
 # By application, also one that is no longer declared: what each server has said of it.
 Seen = Mapping[str, Sequence[Mapping[str, Any]]]
@@ -28,16 +29,14 @@ class _Folder(NamedTuple):
         return self.path.removeprefix(f"{self.public}/") if not self.public or is_below(self.path, self.public) else ""
 
 
-def moves(applications: Sequence[Application], seen: Seen) -> dict[str, list[Move]]:
+def moves(applications: Sequence[Application], seen: Seen, rename: Rename) -> dict[str, list[Move]]:
     """Return by application the moves into its folders. Refuse where it is unclear which folder follows which."""
     declared = {one.name: one for one in applications}
-    new = [one.name for one in applications if not any(said["in_service"] for said in seen[one.name])]
     coming = [folder for one in applications for folder in _coming(one, seen[one.name])]
     pairs, unpaired = [], []
     for old in _going(seen):
-        heirs = [
-            one for one in coming if one.application in ([old.application] if old.application in declared else new)
-        ]
+        owners = [old.application] if old.application in declared else rename.new
+        heirs = [one for one in coming if one.application in owners]
         found = list(_nested(old, heirs, "path")) or list(_nested(old, heirs, "url"))
         pairs += [(old, *pair) for pair in found]
         unpaired += [] if found else [(old, heirs)]

@@ -6,12 +6,13 @@ from __future__ import annotations
 
 import time
 import uuid
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
 from ...module_utils._application.model import Application, Move, ReleaseError
+from .rename import ONE_AT_A_TIME, Rename
 from .source import pack
 
 # By server, what it has said of one application.
@@ -91,15 +92,17 @@ def plan(
     return replace(made, words=list(_words(application, made, wanted, seen)))
 
 
-def with_former_maintenance(
-    made: Plan, seen: Mapping[str, Seen], declared: Collection[str], hosts: Sequence[str]
-) -> Plan:
-    """One application that comes while one leaves may have been renamed, which must not open it to visitors."""
-    serving = {name for name, servers in seen.items() if any(one["in_service"] for one in servers.values())}
-    going = serving.difference(declared)
-    if len(going) != 1 or set(declared) - serving != {made.name}:
+def with_former_maintenance(made: Plan, seen: Mapping[str, Seen], rename: Rename, hosts: Sequence[str]) -> Plan:
+    """A rename must not open an application to visitors."""
+    if made.name not in rename.new or not rename.old:
         return made
-    former = _maintenance(seen[going.pop()])
+    if len(rename.old + rename.new) > 2:
+        if closed := [name for name in rename.old if _maintenance(seen[name])["page"]]:
+            raise ReleaseError(
+                f"it is not clear whether it must take over the maintenance of {', '.join(closed)}. {ONE_AT_A_TIME}"
+            )
+        return made
+    former = _maintenance(seen[rename.old[0]])
     if former["page"] == made.maintenance["page"]:
         return made
     serial = max(former["serial"], made.maintenance["serial"] + 1)

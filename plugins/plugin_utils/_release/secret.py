@@ -9,6 +9,7 @@ from dataclasses import replace
 
 from ...module_utils._application.model import Application, ReleaseError
 from .plan import Plan, Seen
+from .rename import ONE_AT_A_TIME, Rename
 
 
 def with_secret(made: Plan, application: Application, seen: Mapping[str, Seen], former: Sequence[str]) -> Plan:
@@ -29,19 +30,13 @@ def with_secret(made: Plan, application: Application, seen: Mapping[str, Seen], 
     return replace(made, secret_holder=holder, secret_of=name)
 
 
-def former_names(applications: Sequence[Application], seen: Mapping[str, Seen]) -> dict[str, list[str]]:
+def former_names(applications: Sequence[Application], seen: Mapping[str, Seen], rename: Rename) -> dict[str, list[str]]:
     """Return for a new application with secrets the one that leaves in the same run: it may have been renamed."""
-
-    def has(name: str, key: str) -> bool:
-        return any(said[key] for said in seen[name].values())
-
-    going = [name for name in sorted(seen.keys() - {one.name for one in applications}) if has(name, "in_service")]
-    going = [name for name in going if has(name, "secret")]
-    coming = [one.name for one in applications if one.secrets and not has(one.name, "secret")]
-    coming = [name for name in coming if not has(name, "in_service")]
+    with_one = {name for name, servers in seen.items() if any(said["secret"] for said in servers.values())}
+    going = [name for name in rename.old if name in with_one]
+    coming = [one.name for one in applications if one.name in rename.new and one.secrets and one.name not in with_one]
     if going and coming and len(going + coming) > 2:
         raise ReleaseError(
-            f"it is not clear whether {', '.join(coming)} must keep the secrets of {', '.join(going)}. Rename one "
-            "application in a run; add and remove others in runs of their own."
+            f"it is not clear whether {', '.join(coming)} must keep the secrets of {', '.join(going)}. {ONE_AT_A_TIME}"
         )
     return dict.fromkeys(coming, going)

@@ -27,6 +27,7 @@ from ansible_collections.lvs.ha_web.plugins.plugin_utils._release.plan import (
     up_to_date,
     with_former_maintenance,
 )
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._release.rename import Rename, possible_rename
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._release.secret import former_names, with_secret
 
 
@@ -52,7 +53,9 @@ class Servers:
 
     def moves(self, host: str, wanted: str) -> list[Move]:
         seen = {name: [node.in_service()] for name, node in undeclared(f"{self.folder}/{host}", [self.name])}
-        found = moves([self.application(host)], {**seen, self.name: [self.node(host).look()]})[self.name]
+        seen[self.name] = [self.node(host).look()]
+        rename = possible_rename([self.name], {name: {host: said[0]} for name, said in seen.items()})
+        found = moves([self.application(host)], seen, rename)[self.name]
         return [] if self.copy is False else list(agreed(found, wanted, self.copy, []))
 
     def node(self, host: str) -> Node:
@@ -67,7 +70,7 @@ class Servers:
         made = plan(self.application("a"), wanted, self.seen(hosts), hosts, self.folder)
         seen = {name: {"a": node.in_service()} for name, node in undeclared(f"{self.folder}/a", [self.name])}
         seen[self.name] = self.seen(hosts)
-        made = with_former_maintenance(made, seen, [self.name], hosts)
+        made = with_former_maintenance(made, seen, possible_rename([self.name], seen), hosts)
         return asdict(with_secret(made, self.application("a"), seen, []))
 
     def deploy(self, wanted: str, page: str = "", hosts: str = "ab") -> dict[str, Any]:
@@ -593,9 +596,9 @@ def test_secrets_are_equal_everywhere_and_kept(servers: Servers) -> None:
 def test_it_must_be_clear_who_inherits_a_secret() -> None:
     new = [Application(name, "", "", secrets=["A"]) for name in "bc"]
     seen = {name: {"web1": {"secret": "1" * (name == "a"), "in_service": name == "a"}} for name in "abc"}
-    assert former_names(new[:1], seen) == {"b": ["a"]}
+    assert former_names(new[:1], seen, possible_rename("b", seen)) == {"b": ["a"]}
     with pytest.raises(ReleaseError, match="whether b, c must keep the secrets of a"):
-        former_names(new, seen)
+        former_names(new, seen, possible_rename("bc", seen))
 
 
 def test_servers_follow_the_last_switch_of_maintenance(servers: Servers) -> None:
@@ -615,6 +618,15 @@ def test_maintenance_follows_a_rename_and_back(servers: Servers) -> None:
         servers.deploy("same")
         assert {maintenance.read(servers.application(host))["page"] for host in "ab"} == {page}
         assert not servers.plan("same")["working"]
+
+
+def test_it_must_be_clear_who_takes_over_maintenance(servers: Servers) -> None:
+    made = plan(servers.application("a"), "same", servers.seen(), "ab", servers.folder)
+    rename = Rename(["store"], ["shop", "blog"])
+    assert with_former_maintenance(made, {"store": servers.seen()}, rename, "ab") == made
+    maintenance.switch(servers.application("a"), "closed", 100)
+    with pytest.raises(ReleaseError, match="take over the maintenance of store"):
+        with_former_maintenance(made, {"store": servers.seen()}, rename, "ab")
 
 
 def test_server_that_missed_a_release_is_not_up_to_date(servers: Servers) -> None:
