@@ -81,6 +81,23 @@ def test_failing_pages_are_a_finding_and_eject_nobody(cluster: Cluster, monitor:
 
 
 @pytest.mark.soak
+def test_page_that_is_renewed_in_the_background_is_not_stale(cluster: Cluster) -> None:
+    run(cluster, "site", "--tags=nginx", nginx_sites=[{"name": "default", "cache": "1s"}])
+    cluster.run("web1", "echo '<?php echo microtime();' >/var/www/html/clock.php")
+    before = counted(cluster, "web1")
+    renewed = f"curl --silent --output /dev/null http://127.0.0.1/clock.php; grep STALE {LOG} || true"
+    wait_for("a renewal", lambda: cluster.run("web1", renewed), 30)
+    # What comes last in the log is counted last.
+    ask(cluster, "web1", "/.git", 1)
+    wait_for("the counts", lambda: counted(cluster, "web1")["default nginx"] > before["default nginx"], 20)
+    after = counted(cluster, "web1")
+    cluster.run("web1", "rm /var/www/html/clock.php")
+    run(cluster, "site", "--tags=nginx")
+    assert after["default cached"] > before["default cached"]
+    assert after["default stale"] == before["default stale"]
+
+
+@pytest.mark.soak
 def test_sites_come_and_go(cluster: Cluster, monitor: Monitor) -> None:
     for name, log_format in (("shop", "json"), ("store", "text")):
         sites = [{"name": "default"}, {"name": name, "server_names": ["*.example.test"]}]
