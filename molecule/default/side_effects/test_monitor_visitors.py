@@ -85,6 +85,7 @@ def test_page_that_is_renewed_in_the_background_is_not_stale(cluster: Cluster) -
     run(cluster, "site", "--tags=nginx", nginx_sites=[{"name": "default", "cache": "1s"}])
     cluster.run("web1", "echo '<?php echo microtime();' >/var/www/html/clock.php")
     before = counted(cluster, "web1")
+    # grep finds nothing until the page has expired.
     renewed = f"curl --silent --output /dev/null http://127.0.0.1/clock.php; grep STALE {LOG} || true"
     wait_for("a renewal", lambda: cluster.run("web1", renewed), 30)
     # What comes last in the log is counted last.
