@@ -12,7 +12,10 @@ def test_master_loses_power_and_returns(cluster):
 
     A slow download runs across each, and must end whole on the connection that it began on.
     """
-    power_loss, power_back = download_survives(cluster, print)
+    try:
+        power_loss, power_back = download_survives(cluster, print)
+    finally:
+        cluster.mend()
     print(power_loss, power_back, sep="\n")
     assert power_loss.failed > 0, "a fault that no client notices proves nothing"
     assert power_back.failed == 0

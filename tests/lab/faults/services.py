@@ -36,16 +36,17 @@ def download_survives(cluster: Cluster, tell: Tell) -> Iterator[Outcome]:
         lambda: masters.returns(cluster, node, tell),
     ]
     for fault in faults:
-        with download(cluster):
-            wait_for("the download on the other directors", lambda: _known_everywhere(cluster), DEADLINE_S)
+        with download(cluster) as client:
+            _wait_for_sync(cluster, client)
             outcome = fault()
         yield outcome
 
 
-def _known_everywhere(cluster: Cluster) -> bool:
-    """Whether each director that has power knows an established connection."""
-    look = f"ipvsadm --list --connection --numeric | grep --count 'ESTABLISHED .*{cluster.vip}:80' || true"
-    return all(int(cluster.run(node, look)) for node in cluster.directors if cluster.is_up(node))
+def _wait_for_sync(cluster: Cluster, client: str) -> None:
+    """Wait until each director that has power knows this connection. Earlier faults leave others in the tables."""
+    look = f"ipvsadm --list --connection --numeric | grep --fixed-strings 'ESTABLISHED {client} ' || true"
+    directors = [node for node in cluster.directors if cluster.is_up(node)]
+    wait_for(f"{client} on all directors", lambda: all(cluster.run(node, look) for node in directors), DEADLINE_S)
 
 
 def without_preemption(cluster: Cluster, tell: Tell) -> Iterator[Outcome]:

@@ -4,8 +4,9 @@
 
     python3 download.py ADDRESS PORT PATH [SERVER]
 
-Prints two JSON objects: ``{"pid"}`` once the answer has begun, and at its end ``{"sha256", "outlasted"}``, which tells
-whether it was still under way at the signal. The receive buffer is small, so that the server has to send until the end.
+Prints three JSON objects: ``{"pid"}`` and its own ``{"port"}`` once the answer has begun, and at its end
+``{"sha256", "outlasted"}``, which tells whether it was still under way at the signal. The receive buffer is small, so
+that the server has to send until the end.
 """
 
 from __future__ import annotations
@@ -27,8 +28,8 @@ _TIMEOUT_S = 10  # without a byte
 _MOST_CONNECTIONS = 100
 
 
-def request(address: str, port: int, path: str, server: str) -> http.client.HTTPResponse:
-    """Return the answer of the server, or of any where none is named.
+def connect(address: str, port: int, path: str, server: str) -> http.client.HTTPConnection:
+    """Return a connection to the server, or to any where none is named.
 
     Connections to other servers stay open until then: a scheduler that counts them comes to each server in the end.
     """
@@ -45,8 +46,7 @@ def request(address: str, port: int, path: str, server: str) -> http.client.HTTP
         else:
             sys.exit(f"none of {_MOST_CONNECTIONS} connections went to {server}")
     connection.auto_open = 0
-    connection.request("GET", path)
-    return connection.getresponse()
+    return connection
 
 
 def main() -> None:
@@ -54,8 +54,11 @@ def main() -> None:
     address, port, path, *server = sys.argv[1:]
     hurry = threading.Event()
     signal.signal(signal.SIGTERM, lambda *_: hurry.set())
-    answer = request(address, int(port), path, "".join(server))
-    print(json.dumps({"pid": os.getpid()}), flush=True)
+    connection = connect(address, int(port), path, "".join(server))
+    own_port = connection.sock.getsockname()[1]
+    connection.request("GET", path)
+    answer = connection.getresponse()
+    print(json.dumps({"pid": os.getpid()}), json.dumps({"port": own_port}), sep="\n", flush=True)
     digest = hashlib.sha256()
     while piece := answer.read(_PIECE):
         digest.update(piece)

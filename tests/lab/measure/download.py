@@ -20,8 +20,11 @@ _FILE = "long-download.txt"
 
 
 @contextmanager
-def download(cluster: Cluster, server: str = "") -> Iterator[None]:
+def download(cluster: Cluster, server: str = "") -> Iterator[str]:
     """Download slowly during the block, from ``server`` or from any, and then to the end on the same connection.
+
+    Yields:
+        the client's end of the connection, as ``address:port``.
 
     Raises:
         LabError: the download broke, came with other bytes, or ended before the block.
@@ -35,11 +38,11 @@ def download(cluster: Cluster, server: str = "") -> Iterator[None]:
 
     def begun() -> bool:
         program.check()
-        return program.running
+        return bool(said)
 
     wait_for("the download to begin", begun, 60)
     try:
-        yield
+        yield f"{cluster.address(cluster.client)}:{json.loads(said[0])['port']}"
     finally:
         program.end(120)
     program.check()
