@@ -4,7 +4,7 @@
 
     python3 download.py ADDRESS PORT PATH [SERVER]
 
-Prints three JSON objects: ``{"pid"}`` and its own ``{"port"}`` once the answer has begun, and at its end
+Prints three JSON objects: ``{"pid"}`` and ``{"client": "address:port"}`` once the answer has begun, and at its end
 ``{"sha256", "outlasted"}``, which tells whether it was still under way at the signal. The receive buffer is small, so
 that the server has to send until the end.
 """
@@ -55,10 +55,10 @@ def main() -> None:
     hurry = threading.Event()
     signal.signal(signal.SIGTERM, lambda *_: hurry.set())
     connection = connect(address, int(port), path, "".join(server))
-    own_port = connection.sock.getsockname()[1]
+    client = "{}:{}".format(*connection.sock.getsockname())
     connection.request("GET", path)
     answer = connection.getresponse()
-    print(json.dumps({"pid": os.getpid()}), json.dumps({"port": own_port}), sep="\n", flush=True)
+    print(json.dumps({"pid": os.getpid()}), json.dumps({"client": client}), sep="\n", flush=True)
     digest = hashlib.sha256()
     while piece := answer.read(_PIECE):
         digest.update(piece)

@@ -42,7 +42,7 @@ def download(cluster: Cluster, server: str = "") -> Iterator[str]:
 
     wait_for("the download to begin", begun, 60)
     try:
-        yield f"{cluster.address(cluster.client)}:{json.loads(said[0])['port']}"
+        yield json.loads(said[0])["client"]
     finally:
         program.end(120)
     program.check()
