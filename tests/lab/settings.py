@@ -100,4 +100,5 @@ NODE_STACK = (
     "gunicorn",
     "python3-prometheus-client",
     "logrotate",
+    *("restic", "uacme", "pebble"),
 )
