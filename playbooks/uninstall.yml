@@ -45,6 +45,12 @@
         tasks_from: uninstall
       loop: [monitor, exporter]
 
+    - name: Remove scheduled tasks and workers
+      ansible.builtin.include_role:
+        name: lvs.ha_web.scheduler
+        tasks_from: uninstall
+      when: inventory_hostname in ha_web_topology.groups.web + ha_web_topology.groups.retired
+
     # From the clients inwards, so nothing that still runs depends on what goes.
     - name: Uninstall each tier
       ansible.builtin.include_tasks: tasks/uninstall_tier.yml

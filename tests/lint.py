@@ -39,6 +39,7 @@ TOOLS: dict[str, tuple[str, ...]] = {
         *(f"roles/keepalived/files/{name}.py" for name in ("reset", "show", "vrrp_guard")),
         *(f"roles/exporter/files/{name}.py" for name in ("disks", "ipvs", "notify", "states", "textfile", "units")),
     ),
+    "mypy scheduler": ("mypy", "-p", "ha_web_scheduler"),
     "mypy glusterfs": ("mypy", "roles/glusterfs/files/watch.py", "roles/handover/files/shutdown.py"),
     "mypy mariadb": ("mypy", *map(str, sorted(REPO.glob("roles/mariadb/files/*.py")))),
     "mypy tools": (
@@ -56,7 +57,10 @@ def tool(command: tuple[str, ...]) -> str:
     """Run a tool; return its words when it finds something, else nothing."""
     environment = dict(ENVIRONMENT)
     if command[0] == "mypy":
-        folders = ("roles/monitor/files/service", "roles/exporter/files", "roles/mariadb/files")
+        folders = (
+            "roles/monitor/files/service",
+            *(f"roles/{one}/files" for one in ("exporter", "mariadb", "scheduler")),
+        )
         environment["MYPYPATH"] = ":".join(str(REPO / one) for one in (".collections", "tests", *folders))
     done = subprocess.run(command, cwd=REPO, env=environment, capture_output=True, text=True, check=False)
     return (done.stdout + done.stderr).strip() or "failed in silence" if done.returncode else ""

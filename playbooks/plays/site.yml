@@ -28,6 +28,8 @@
   ansible.builtin.import_playbook: reload.yml
 - name: Deploy directors
   ansible.builtin.import_playbook: directors.yml
+- name: Deploy scheduled tasks and workers
+  ansible.builtin.import_playbook: scheduler.yml
 - name: Finish the changes of the database
   ansible.builtin.import_playbook: database/close.yml
 - name: Remove what is no longer declared

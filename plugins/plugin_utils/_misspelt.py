@@ -36,6 +36,8 @@ _ELSEWHERE = {
     "ha_web_database_arbitrator": rf"ha_web_({_DB}_)?(arbitrators?|arbiter|garbd?|witness)",
     "ha_web_database_users": rf"ha_web_{_DB}_(users?|password)",
     "ha_web_databases": rf"ha_web_({_DB}|dbs|{_DB}_(names?|databases))",
+    "ha_web_tasks": r"ha_web_(cron(tab|_?jobs)?|jobs|scheduled_tasks|schedules?|timers)",
+    "workers of an application in ha_web_applications": r"ha_web_workers",
     "mariadb_settings": rf"ha_web_{_DB}_(settings|options|config)",
     "keepalived_interface": r"ha_web_(vip_)?interface",
     "keepalived_priority": r"ha_web_(priority|master)|keepalived_(state|role)",

@@ -275,6 +275,7 @@ def configuration(
         "shares": [{"path": one["mount"], "server": one["server"]} for one in topology["shares"]],
         **({"database_vip": database["vip"]} if database["members"] else {}),
         **({"mail": {**mail, "url": monitor_urls(topology)[0]}} if (mail := _mail(Problems(), values)) else {}),
+        **({"scheduler": True} if topology["scheduler"]["version"] else {}),
         "volumes": [volume_of(one["share"]) for one in topology["replicated_storage"]["volumes"]],
         "single_points": dict(topology["single_points"]),
         # Of all exporters. During an upgrade the previous release's service reads this key too.

@@ -8,20 +8,15 @@ import fcntl
 import hashlib
 import os
 import pwd
-import re
 from contextlib import suppress
 from pathlib import Path
 
 from .._atomic_write import replace
-from . import php
 from .disk import run
 from .folders import Folders
-from .model import Application, ReleaseError
+from .model import SHELL_ENVIRONMENT, Application, ReleaseError
 
 _BUSY = "a command of an earlier run is still running. Try again when it has ended."
-_SECRET_NAME = re.compile(r"pass|secret|token|key|salt", re.IGNORECASE)
-# Anything shorter is part of ordinary words.
-_SHORTEST_SECRET = 6
 
 
 class Commands:
@@ -63,7 +58,7 @@ class Commands:
         application, user = self._application, Folders(self._application).user()
         # The first shell holds the lock as its input: also when the run dies, and not for what the command leaves.
         shell = ["sh", "-c", '"$@" </dev/null; exit', "-", "timeout", "--verbose", "--kill-after=5"]
-        known = {"PATH": "/usr/local/bin:/usr/bin:/bin", "LANG": "C.UTF-8", "HOME": pwd.getpwuid(user.uid).pw_dir}
+        known = {**SHELL_ENVIRONMENT, "HOME": pwd.getpwuid(user.uid).pw_dir}
         self._lock.parent.mkdir(exist_ok=True)
         self._lock.touch(0o600)
         with self._lock.open() as lock:
@@ -75,24 +70,17 @@ class Commands:
                     stdin=lock,
                     start_new_session=True,
                     cwd=application.folder(release),
-                    env={**(application.install_env if installs else {}), **known}
-                    | php.environment(application, release),
+                    env={**(application.install_env if installs else {}), **known} | application.environment(release),
                     user=user.uid,
                     group=user.gid,
                     extra_groups=user.groups if user.uid != os.getuid() else None,
                 )
             except ReleaseError as error:
-                raise ReleaseError(self._masked(str(error))) from None
-        return self._masked(said)
+                raise ReleaseError(application.masked(str(error))) from None
+        return application.masked(said)
 
     def _inputs(self, release: str) -> str:
         application = self._application
         files = [Path(application.folder(release), path).read_bytes() for path in sorted(application.files)]
         given = [sorted(one.items()) for one in (application.env, application.links_in(release))]
         return hashlib.sha256(ascii((application.each, files, given)).encode()).hexdigest()
-
-    def _masked(self, text: str) -> str:
-        for name, value in [*self._application.install_env.items(), *self._application.env.items()]:
-            if len(value) >= _SHORTEST_SECRET and (name in self._application.secrets or _SECRET_NAME.search(name)):
-                text = text.replace(value, "********")
-        return text

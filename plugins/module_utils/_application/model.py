@@ -8,6 +8,7 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
+from urllib.parse import urlsplit
 
 HOMES = "/srv/applications"
 GATES = "/run/ha-web-gates"
@@ -20,6 +21,11 @@ UNCACHED_COOKIE = "ha_web_uncached"
 # The shared folder that holds an application's shared_files.
 SHARED_FILES = "shared-files"
 PLACEHOLDER = re.compile(r"\$\{(\w+)\}")
+# Of all commands.
+SHELL_ENVIRONMENT = {"PATH": "/usr/local/bin:/usr/bin:/bin", "LANG": "C.UTF-8"}
+_SECRET_NAME = re.compile(r"pass|secret|token|key|salt", re.IGNORECASE)
+# Anything shorter is part of ordinary words.
+_SHORTEST_SECRET = 6
 
 
 class ReleaseError(Exception):
@@ -75,6 +81,8 @@ class Application:
     cache: str = ""
     login_cookies: list[str] = field(default_factory=list)
     uncached: list[str] = field(default_factory=list)
+    tasks: list[dict[str, Any]] = field(default_factory=list, repr=False)
+    workers: list[dict[str, Any]] = field(default_factory=list, repr=False)
     # Of its virtual host and its pool of PHP, and of the topology.
     user: str = ""
     group: str = ""
@@ -125,6 +133,19 @@ class Application:
             return {key: PLACEHOLDER.sub(lambda x: values.get(x[1], x[0]), text) for key, text in texts.items()}
 
         return replace(self, files=fill(self.files), install_env={**values, **fill(self.install_env)})
+
+    def environment(self, release: str) -> dict[str, str]:
+        """Return what its scripts are told, be it for a page or a command."""
+        name = next(iter(self.server_names), urlsplit(self.url).netloc or "localhost").replace("*", "www")
+        root = f"{self.folder(release)}/{self.public}".rstrip("/")
+        return {"HTTP_HOST": name, "SERVER_NAME": name, "DOCUMENT_ROOT": root, **self.env}
+
+    def masked(self, text: str) -> str:
+        """Return a command's output without the secrets that are known."""
+        for name, value in [*self.install_env.items(), *self.env.items()]:
+            if len(value) >= _SHORTEST_SECRET and (name in self.secrets or _SECRET_NAME.search(name)):
+                text = text.replace(value, "********")
+        return text
 
     def state(self, release: str) -> str:
         return f"{self.folder(release)}.state"

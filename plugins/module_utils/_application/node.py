@@ -31,7 +31,7 @@ from pathlib import Path
 from typing import Any
 
 from .._atomic_write import flush, replace
-from . import gate, maintenance, page_cache, php, secret
+from . import gate, live, maintenance, page_cache, php, secret
 from .commands import Commands
 from .disk import remove, run
 from .folders import Folders
@@ -131,11 +131,16 @@ class Node:
         run(["sync", "--file-system", application.home])
         if release != self.serving() and not plan["install"]:
             self._warm(release, plan["strict"])
+        if plan["command"] or plan["install"]:
+            live.pause(application)
 
     def hold(self, plan: Plan) -> None:
         """Write all that the switch needs, so that a disk that fills now stops nothing; then have requests wait."""
         if not self._is_mine(plan) or self._record(self.serving())["serial"] not in plan["serials"]:
             raise ReleaseError(_OTHER_RUN)
+        if plan["command"] or plan["install"]:
+            # Again: the other servers may have taken longer than a pause lasts.
+            live.pause(self._application)
         record = f"{self._application.folder(plan['release'])}.json"
         replace(record, json.dumps({key: plan[key] for key in ("serial", "before")}))
         self._next.unlink(missing_ok=True)
@@ -165,6 +170,7 @@ class Node:
         while self._next.is_symlink() and time.monotonic() < end:
             time.sleep(0.05)
         gate.reopen(self._application.gate)
+        live.resume(self._application)
         if self.serving() != plan["release"]:
             raise ReleaseError(f"{self._application.current} could not be replaced. Check the disk.")
         flush(self._application.home)
@@ -180,6 +186,7 @@ class Node:
         """Leave all as it was before the run."""
         if self._is_mine(plan):
             gate.reopen(self._application.gate)
+            live.resume(self._application)
             self._next.unlink(missing_ok=True)
             self._tidy([self.serving(), *self._record(self.serving())["before"]], failed=plan["release"])
 
@@ -216,17 +223,14 @@ class Node:
 
     def serving(self) -> str:
         """Return the live release; empty where there is none."""
-        current = Path(self._application.current)
-        return current.resolve().name if current.is_symlink() and (current / MARK).exists() else ""
+        return live.release(self._application)
 
     def _releases(self) -> list[str]:
         marked = (one.parent for one in self._home.glob(f"releases/*/{MARK}"))
         return sorted(one.name for one in marked if _OURS.fullmatch(one.name) and not one.is_symlink())
 
     def _record(self, release: str) -> dict[str, Any]:
-        with suppress(OSError, ValueError):
-            return dict(json.loads(Path(f"{self._application.folder(release)}.json").read_bytes()))
-        return {"serial": 0, "before": []}
+        return live.record(self._application, release)
 
     def _is_mine(self, plan: Plan) -> bool:
         return self._claim.exists() and bool(self._claim.read_text(encoding="utf-8") == plan["run"])
@@ -326,7 +330,8 @@ class Node:
         with suppress(OSError):
             php.forget(self._application, [*map(self._application.folder, idle), *map(self._application.state, idle)])
         remove(self._part)
-        for name in {*idle, *filter(None, [failed])} - set(kept):
+        in_use = [name for name in idle if live.is_in_use(self._application, name)]
+        for name in {*idle, *filter(None, [failed])} - {*kept, *in_use}:
             for ending in (".tar.gz", ".json", ".overlay.json", ".state"):
                 remove(Path(self._application.folder(name) + ending))
             if name in idle:

@@ -9,7 +9,6 @@ import re
 from collections.abc import Sequence
 from contextlib import suppress
 from tempfile import NamedTemporaryFile
-from urllib.parse import urlsplit
 
 from .._fastcgi import FastCgiError, ask
 from .model import Application
@@ -28,16 +27,9 @@ foreach (array_keys(opcache_get_status()['scripts'] ?? []) as $script) {
 """
 
 
-def environment(application: Application, release: str) -> dict[str, str]:
-    """Return what its scripts are told, be it for a page or a command."""
-    name = next(iter(application.server_names), urlsplit(application.url).netloc or "localhost").replace("*", "www")
-    root = f"{application.folder(release)}/{application.public}".rstrip("/")
-    return {"HTTP_HOST": name, "SERVER_NAME": name, "DOCUMENT_ROOT": root, **application.env}
-
-
 def status(application: Application, release: str, page: str) -> int:
     """Ask a release for a page as Apache would, also one that does not serve."""
-    known = environment(application, release)
+    known = application.environment(release)
     path, _mark, query = page.partition("?")
     tried = [re.sub(r"\.php/.*", ".php", path), *(f"{path.rstrip('/')}/{name}" for name in application.indexes)]
     root = known["DOCUMENT_ROOT"]

@@ -32,4 +32,6 @@ ARBITRATOR = "/etc/ha-web-garbd"
 OWN_DATABASE = "ha_web"
 MEMBER_USER = "ha_web_member"
 IMPORT_USER = "ha_web_import"
+# Where web servers claim scheduled tasks, as a user of the same name.
+SCHEDULER_DATABASE = "ha_web_scheduler"
 SYSTEM_DATABASES = ("mysql", "sys", "performance_schema", "information_schema")

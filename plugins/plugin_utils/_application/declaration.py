@@ -15,6 +15,7 @@ from .._apache import access
 from .._apache.hosts import SERVER_NAME
 from .._fields import Entry, Problems, entries, quote, quote_name
 from .._mariadb.accounts import usable
+from .._scheduler.declaration import tasks, workers
 from . import kinds, settings
 
 VARIABLE = "ha_web_applications"
@@ -23,6 +24,7 @@ KEYS = (
     *("once", "once_back", "once_timeout", "hold", "warm", "keep", "sessions", "database"),
     *("writable", "shared_files", "links", "each", "install", "administrator", "title", "url", "settings", "secrets"),
     *("private", "access", "htaccess", "extensions", "upload_size", "cache", "login_cookies", "uncached", "revalidate"),
+    *("tasks", "workers"),
 )
 _INSIDE = re.compile(r"((?!\.{1,2}/)[A-Za-z0-9_.-]+/)+")
 _PATH = re.compile(r"/[A-Za-z0-9_./-]*")
@@ -36,6 +38,7 @@ _COOKIE = re.compile(r"[A-Za-z0-9_.*-]+")
 _LINE = re.compile(r"[^\x00-\x1f]+")
 _LOGIN = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*")
 _EMAIL = re.compile(r"(?a)\w[\w.+'-]*@[\w-]+(\.[\w-]+)+")
+_LONGEST_NAME = 100
 _ON = ("true", "yes", "on", "1")
 _REF = re.compile(r"\w[\w./+@-]*")
 _GIT = re.compile(r"[a-z+]+://.+|[\w.-]+@[\w.-]+:.+|.+\.git/?")
@@ -113,8 +116,12 @@ def _application(name: str, entry: Entry) -> Application:
         cache=_cache(entry),
         login_cookies=entry.words("login_cookies", _COOKIE, "the name of a cookie", "Write session, or user_*."),
         uncached=_urls(entry, "uncached"),
+        tasks=tasks(entry.problems, f"{entry.item}, tasks", entry.get("tasks")),
+        workers=workers(entry.problems, f"{entry.item}, workers", entry.get("workers")),
     )
     _check_paths(entry, one)
+    if (one.tasks or one.workers) and len(name) > _LONGEST_NAME:
+        entry.problem(f"its name has more than {_LONGEST_NAME} characters, too many for tasks.", "Shorten it.")
     return _configured(entry, one, given)
 
 

@@ -21,6 +21,8 @@ _FOLDERS = ("shared", "local", "writable", "shared_files")
 # An application adds to these. Any other key replaces the kind's.
 _ADDED = (*_FOLDERS, "private", "htaccess", "secrets", "extensions", "login_cookies", "uncached")
 _MERGED = ("files", "links", "settings")
+# Its entry changes the keys of the kind's with the same name.
+_NAMED = ("tasks", "workers")
 _LISTS = (*_ADDED, "server_names", "hold", "warm")
 _LARGEST = 1 << 20
 
@@ -73,9 +75,20 @@ def merged(kind: Mapping[str, Any], given: Mapping[str, Any]) -> dict[str, Any]:
             values[key] = [*(item for item in usual if item not in one), *one]
         elif key in _MERGED and isinstance(one, dict) and isinstance(usual, dict):
             values[key] = {**usual, **one}
+        elif key in _NAMED and isinstance(one, list) and isinstance(usual, list):
+            values[key] = _by_name(usual, one)
         elif one is not None:
             values[key] = one
     return values
+
+
+def _by_name(usual: list[Any], own: list[Any]) -> list[Any]:
+    def same(entries: list[Any], entry: Any) -> dict[str, Any]:
+        name = entry.get("name") if isinstance(entry, dict) else None
+        return next((one for one in entries if name and isinstance(one, dict) and one.get("name") == name), {})
+
+    changed = [{**same(usual, one), **one} if isinstance(one, dict) else one for one in own]
+    return [*changed, *(one for one in usual if not same(own, one))]
 
 
 def _without(usual: Any, paths: Collection[str]) -> Any:

@@ -5,9 +5,11 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
+from ...module_utils._application.model import Application
 from .._inventory import plain
 from .._role import Role
 from .derived import guarded, placed, session_store, with_database
@@ -19,16 +21,10 @@ def configure(role: Role) -> dict[str, Any]:
 
     Only ``with_sources``, for the controller, has the sources: a git address may hold a login.
     """
-    hosts, pools, names = role.variable("apache_virtual_hosts"), role.variable("php_pools"), role.get("names")
-    mounts = {share["name"]: share["mount"] for share in role.topology.get("shares", ())}
+    hosts, names = role.variable("apache_virtual_hosts"), role.get("names")
     wanted = [one for one in role.applications if not names or one.name in names]
-    chosen = [placed(one, hosts, pools, mounts) for one in wanted] if role.topology else []
+    chosen = configured(role, wanted) if role.topology else []
     entrances = plain(role.topology.get("applications", {}))
-    urls = {name: one["url"] for name, one in entrances.items()}
-    chosen = [replace(x, url=urls[x.name]).filled({URL: urls[x.name]}) if x.name in urls else x for x in chosen]
-    secret = role.variable("__mariadb_secrets", {}).get("secret")
-    if secret:
-        chosen = [with_database(one, role.topology["database"]["vip"], secret) for one in chosen]
     return {
         "errors": "",
         "databases": [one.database for one in wanted if one.database],
@@ -43,3 +39,14 @@ def configure(role: Role) -> dict[str, Any]:
             if entrances.get(one.name, {}).get("address")
         ],
     }
+
+
+def configured(role: Role, applications: Sequence[Application]) -> list[Application]:
+    """Return them as this web server has them: with user, shares, address and database."""
+    hosts, pools = role.variable("apache_virtual_hosts"), role.variable("php_pools")
+    mounts = {share["name"]: share["mount"] for share in role.topology.get("shares", ())}
+    urls = {name: str(one["url"]) for name, one in role.topology.get("applications", {}).items()}
+    found = [placed(one, hosts, pools, mounts) for one in applications]
+    found = [replace(x, url=urls[x.name]).filled({URL: urls[x.name]}) if x.name in urls else x for x in found]
+    secret = role.variable("__mariadb_secrets", {}).get("secret")
+    return [with_database(one, role.topology["database"]["vip"], secret) for one in found] if secret else found

@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 
+from . import scheduler
 from .clusters import Groups, clusters, overlaps, without_web
 from .database import tier as database
 from .declared.inventory import Inventory, Reader
@@ -23,12 +24,13 @@ _PACKAGES = (storage, database)
 def build(inventory: Inventory) -> Topology:
     """Return the topology of an inventory that is one cluster."""
     reader = Reader(inventory)
-    declared = reader.declaration([tier.read for tier in _PACKAGES])
+    declared = reader.declaration([scheduler.read, *(tier.read for tier in _PACKAGES)])
     if problems := reader.problems() + validate(declared, [tier.RULES for tier in _PACKAGES]):
         raise TopologyError(problems)
     topology = derive(declared, [tier.open_ports for tier in _PACKAGES])
     for tier in _PACKAGES:
         tier.derive(topology, declared)
+    scheduler.derive(topology, declared)
     topology.single_points.update(single_points(declared))
     topology.summary.extend(f"single point of failure: {words}" for words in topology.single_points.values())
     return topology

@@ -656,6 +656,14 @@ class Entrance:
     tls: bool
 
 
+@dataclass
+class Scheduler:
+    """``version`` tells servers with other tasks apart. ``server`` runs the tasks where there is no database."""
+
+    version: str = ""
+    server: str = ""
+
+
 @dataclass(frozen=True)
 class Topology:
     directors: list[Director]
@@ -688,6 +696,7 @@ class Topology:
     replicated_storage: ReplicatedStorage = field(default_factory=ReplicatedStorage)
     # Internal.
     applications: dict[str, Entrance] = field(default_factory=dict)
+    scheduler: Scheduler = field(default_factory=Scheduler)
     # What the cluster would not survive, a sentence for each host or server.
     single_points: dict[str, str] = field(default_factory=dict)
     # Empty for the only one of an inventory.

@@ -35,7 +35,7 @@ TIERS = {
             "web",
             "Web servers",
             ["nfs", "php", "apache", "nginx", "eaccelerator", "realserver"],
-            ["php*-fpm", "apache2", "nginx"],
+            ["php*-fpm", "apache2", "nginx", "ha-web-scheduler"],
             {"nginx": 9113, "apache": 9117, "opcache": 9145},
         ),
         # No group of the inventory: virtual services name these hosts.
@@ -60,12 +60,16 @@ TIERS = {
 INVENTORY_GROUPS = tuple(tier.name for tier in TIERS.values() if tier.group == tier.name)
 
 
-def roles(tiers: Iterable[str], *, monitored: bool = True, applications: bool = True) -> list[str]:
+def roles(
+    tiers: Iterable[str], *, monitored: bool = True, applications: bool = True, scheduled: bool = False
+) -> list[str]:
     """Return all roles of a host in these tiers: theirs, and those that span tiers."""
     names = list(tiers)
     found = ["firewall", *(role for name in names for role in TIERS[name].roles)]
     if applications and "web" in names:
         found.append("application")
+    if scheduled and "web" in names:
+        found.append("scheduler")
     if monitored:
         found += ["exporter", "monitor"] if {"directors", "monitor"} & set(names) else ["exporter"]
     return list(dict.fromkeys(found)) if names else []

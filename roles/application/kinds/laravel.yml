@@ -36,3 +36,6 @@ each: |
   php artisan route:cache
 once: php artisan migrate --force
 not_undone: Migrations stay. Only the newer release can take them back, by artisan migrate:rollback.
+# It goes by the minute in which it starts, so it must start within that one, also while the last run goes on.
+tasks:
+  - {name: schedule, schedule: "* * * * *", command: php artisan schedule:run, overlap: true, start_within: 45}

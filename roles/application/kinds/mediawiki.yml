@@ -32,6 +32,8 @@ settings:
   wgDBprefix: ""
   wgSecretKey: ${SECRET_KEY}
   wgEnableUploads: true
+  # The task runs them, not visitors.
+  wgJobRunRate: 0
 files:
   LocalSettings.php: |
     <?php
@@ -71,6 +73,9 @@ install: |
   php maintenance/rebuildtextindex.php
 once: php maintenance/update.php --quick
 not_undone: An older MediaWiki may not run on the tables of a newer one. Then restore a backup of the database.
+# No worker: a release would cut the job under way, and it waits for a task.
+tasks:
+  - {name: jobs, schedule: "* * * * *", command: php maintenance/runJobs.php --maxtime=45}
 
 with_cache:
   # Without it, it marks all pages as private.

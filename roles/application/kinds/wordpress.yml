@@ -30,6 +30,14 @@ once: &upgrade |
 # It asks for an update wherever the database has another version than the code, also a later one.
 once_back: *upgrade
 not_undone: WordPress before 6.8 cannot check the password of anybody who has logged in with 6.8 or later.
+tasks:
+  - name: cron
+    schedule: "* * * * *"
+    command: |
+      php -r '
+      define("DOING_AJAX", true);
+      register_shutdown_function(fn () => function_exists("did_action") && did_action("wp_loaded") || exit(1));
+      require getenv("DOCUMENT_ROOT") . "/wp-cron.php";'
 
 with_administrator:
   database: true
@@ -49,6 +57,8 @@ with_administrator:
     # Code comes by releases, and only uploads are writable.
     DISALLOW_FILE_MODS: true
     FS_METHOD: direct
+    # The task does that, not visitors.
+    DISABLE_WP_CRON: true
     AUTH_KEY: ${AUTH_KEY}
     SECURE_AUTH_KEY: ${SECURE_AUTH_KEY}
     LOGGED_IN_KEY: ${LOGGED_IN_KEY}

@@ -37,7 +37,7 @@ __exporter_steps_of_all:
     each: [ha-web-certificates.timer, ha-web-certificates.service]
     restarts: ha-web-certificates.timer
     when: "{{ __exporter_certified }}"
-  # nginx serves the opcode cache's metrics and the requests that clear it. Native eAccelerator has neither.
+  # nginx serves the opcode cache's metrics, the requests that clear it, and the output of tasks.
   - template:
       src: opcache.conf.j2
       dest: /etc/nginx/ha-web.d/exporter.conf
@@ -45,7 +45,7 @@ __exporter_steps_of_all:
       validate: "{{ __exporter_validate }}"
     secret: true
     read_by: nginx
-    present: "{{ __exporter_cache.provider | default('') == 'compat' and __exporter_cache.admin_path != '' }}"
+    present: "{{ __exporter_caches or __exporter_scheduled }}"
     when: "{{ __exporter_web }}"
   # What visitors get.
   - template: {src: requests.conf.j2, dest: /etc/nginx/ha-web.d/requests.conf, validate: "{{ __exporter_validate }}"}
@@ -107,6 +107,9 @@ __exporter_web: "{{ 'web' in group_names }}"
 __exporter_certified: "{{ __exporter_web or __exporter_directs or 'monitor' in group_names }}"
 __exporter_address: "{{ ha_web_topology.nodes[inventory_hostname].management_address }}"
 __exporter_cache: "{{ __exporter_fact.stdout | default('{}', true) | from_json }}"
+# Native eAccelerator has no metrics.
+__exporter_caches: "{{ __exporter_cache.provider | default('') == 'compat' and __exporter_cache.admin_path != '' }}"
+__exporter_scheduled: "{{ 'scheduler' in ha_web_topology.nodes[inventory_hostname].roles }}"
 
 __exporter_readers: [ha-web-notify, ha-web-ipvs-reader]
 __exporter_user: ha-web-exporter

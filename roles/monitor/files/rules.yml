@@ -134,6 +134,31 @@ groups:
         for: 30s
         labels: {severity: warning}
         annotations: *words
+      - alert: HaWebTaskFailed
+        expr: max without (text, remedy) (ha_web_finding{code="task_failed"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebTaskLate
+        expr: max without (text, remedy) (ha_web_finding{code="task_late"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebTasksStalled
+        expr: max without (text, remedy) (ha_web_finding{code="tasks_stalled"})
+        for: 30s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebTasksOutdated
+        expr: max without (text, remedy) (ha_web_finding{code="tasks_outdated"})
+        for: 30s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebWorkerDown
+        expr: max without (text, remedy) (ha_web_finding{code="worker_down"})
+        for: 30s
+        labels: {severity: warning}
+        annotations: *words
       - alert: HaWebMailFailing
         expr: max without (text, remedy) (ha_web_finding{code="mail_failing"})
         for: 30s

@@ -125,6 +125,16 @@ argument_specs:
           - What the web servers run, a list of mappings with C(name) and C(source). The same for all hosts.
           - C(docs/applications.md) shows every key.
         version_added: 0.4.0
+      ha_web_tasks:
+        description:
+          - Scheduled tasks of the cluster, a list of mappings with C(name), C(command) and C(schedule). The same for all
+            hosts.
+          - C(docs/tasks.md) shows every key.
+        version_added: 0.5.0
+      ha_web_task_server:
+        description: The web server that runs scheduled tasks where the cluster has no database. By default the first.
+        version_added: 0.5.0
+        type: str
       ha_web_shares:
         description:
           - Folders on storage hosts, a filer, GlusterFS or CephFS, a list of mappings. The same for all hosts.

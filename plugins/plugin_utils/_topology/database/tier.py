@@ -10,9 +10,10 @@ from contextlib import suppress
 from functools import partial
 from typing import Any
 
-from ....module_utils._galera.layout import CLIENT_PORT, MEMBER_PORTS, TRACK_FILE
+from ....module_utils._galera.layout import CLIENT_PORT, MEMBER_PORTS, SCHEDULER_DATABASE, TRACK_FILE
 from ..._application.derived import database_doubts
 from ..._fields import Problems, ip, quote, with_port
+from ..._mariadb.accounts import ALL, Schema
 from ..declared.declaration import Declaration
 from ..declared.fields import names
 from ..declared.inventory import Reader, UnreadableError
@@ -65,6 +66,10 @@ def read(reader: Reader, declared: Declaration) -> None:
     database.schemas = noting(SCHEMAS, lambda value: schemas(found, value, needing))
     database.arbitrators = noting(ARBITRATOR, partial(_arbitrators, reader))
     database.users = list(users(found, shared(USERS), needing, reader.hosts))
+    if database.wanted and declared.scheduled:
+        own, item = SCHEDULER_DATABASE, "scheduled tasks"
+        database.schemas[item] = Schema(own, "utf8mb4_bin")
+        database.users.append(DeclaredUser(item, own, [own], [ALL], declared.web, []))
     declared.clients += [*database.members, *database.arbitrators, *(one for x in database.users for one in x.hosts)]
 
     declared.warnings += [f"{item_of(one)}: {words}" for one in written for words in database_doubts(one)]

@@ -46,10 +46,13 @@ class Declaration:
     second_addresses: dict[str, str] = field(default_factory=dict)
     priorities: dict[str, int] = field(default_factory=dict)
     services: list[DeclaredService] = field(default_factory=list)
-    # By host, where its nginx speaks TLS.
     applications: list[Application] = field(default_factory=list)
+    # The scheduled tasks of the cluster and of its applications, and who runs them without a database.
+    tasks: list[dict[str, Any]] = field(default_factory=list)
+    task_server: str = ""
     # nginx_sites of the first web server, unchecked.
     sites: Any = None
+    # By host, where its nginx speaks TLS.
     tls_ports: dict[str, set[int]] = field(default_factory=dict)
     # Whether the user declares the directors' routers, or there is one for each address family.
     routers_declared: bool = False
@@ -87,6 +90,11 @@ class Declaration:
     @property
     def web(self) -> list[str]:
         return self.groups["web"]
+
+    @property
+    def scheduled(self) -> bool:
+        """Whether the web servers need the scheduler."""
+        return bool(self.tasks) or any(one.workers for one in self.applications)
 
     @property
     def director_routers(self) -> list[DeclaredRouter]:

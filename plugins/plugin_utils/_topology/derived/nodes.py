@@ -36,7 +36,12 @@ def all_nodes(
     nodes = {
         name: Node(
             tiers=tiers[name],
-            roles=roles(tiers[name], monitored=declared.monitored, applications=declared.applications_declared),
+            roles=roles(
+                tiers[name],
+                monitored=declared.monitored,
+                applications=declared.applications_declared,
+                scheduled=declared.scheduled,
+            ),
             address=address,
             management_address=declared.management_address(name),
             addresses=sending_addresses(declared, name, topology.virtual_routers, topology.bfd),

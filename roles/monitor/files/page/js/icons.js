@@ -23,6 +23,7 @@ const SAME = {
     info: 'backup', running: 'up', starting: 'updating',
     writer: 'master', synced: 'up', donor: 'drained', joining: 'updating', outside: 'fault',
     idle: 'standby', failing: 'down', maintenance: 'updating',
+    new: 'standby', waiting: 'standby', late: 'fault', failed: 'down', lost: 'down', stalled: 'fault',
 };
 
 /** The sign of a state; ``place`` are SVG's own x, y, width and height. */

@@ -16,6 +16,7 @@ import { section } from './parts.js';
 import { parse } from './router.js';
 import { services } from './services.js';
 import { sites } from './sites.js';
+import { tasks } from './tasks.js';
 import { theme } from './theme.js';
 import { tiers } from './tiers.js';
 import { timeline } from './timeline.js';
@@ -40,7 +41,7 @@ const main = document.getElementById('main');
 const overview = () => [
     findings(app), sites(app.state.sites),
     section('cluster', 'Cluster', null, h('div', { class: 'card picture' }, topology(app.state, app.width))),
-    singlePoints(app), services(app), directors(app), web(app), ...tiers(app),
+    singlePoints(app), services(app), directors(app), web(app), ...tasks(app.state), ...tiers(app),
 ];
 
 const VIEWS = {

@@ -119,6 +119,7 @@ class Configuration:
     volumes: tuple[str, ...] = ()  # of replicated storage
     single_points: dict[str, str] = field(default_factory=dict)  # a sentence by host
     mail: Mail | None = None
+    scheduler: bool = False  # whether web servers have tasks or workers
 
     def group(self, name: str) -> list[Node]:
         """Return the nodes of a group."""
@@ -180,6 +181,7 @@ def _build(data: dict[str, Any], secret: str) -> Configuration:
         database_vip=data.get("database_vip", ""),
         volumes=tuple(data.get("volumes", ())),
         single_points=dict(data.get("single_points", {})),
+        scheduler=bool(data.get("scheduler")),
         mail=Mail(**data["mail"]) if "mail" in data else None,
     )
 

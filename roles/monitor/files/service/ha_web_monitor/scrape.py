@@ -16,6 +16,7 @@ from urllib.parse import urlencode, urlsplit
 from .configuration import Configuration, Node
 from .figures import Figures, Reader
 from .state import state
+from .tasks import OUTPUT
 from .transport import TransportError, request
 from .view import KEPT, NODE_PERIOD, TIER_PERIOD, Sample, Scrapes, Seen
 
@@ -49,6 +50,8 @@ def targets(configuration: Configuration) -> list[Target]:
         for node in configuration.group(tier.name)
         for name in tier.exporters
     }
+    for node in configuration.group("web") if configuration.scheduler else ():
+        others[node.name, OUTPUT] = Target(node.name, OUTPUT, node.address, ports["opcache"], "/output", TIER_PERIOD)
     own = urlsplit(configuration.prometheus)
     prometheus = Target("", "prometheus", own.hostname or "", own.port or 9090, "/-/ready", TIER_PERIOD)
     return [*found.values(), *others.values(), prometheus]

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from . import pool, sites, storage
+from . import pool, sites, storage, tasks
 from .configuration import Configuration, Node, Service, Tier
 from .database import UNITS, Database, database
 from .figures import Figures
@@ -84,6 +84,8 @@ def situation(configuration: Configuration, scrapes: Scrapes, now: float) -> Sit
         node["replica"] = {key: getattr(replicas[node["name"]], key) for key in ("state", "pending", "room_bytes")}
     served = sites.sites(configuration, scrapes)
     answer["sites"] = [sites.shown(name, site) for name, site in served.items()]
+    schedulers = tasks.servers(configuration, scrapes)
+    answer |= {"tasks": tasks.tasks(schedulers), "workers": tasks.workers(schedulers)}
     return Situation(configuration, scrapes, found, cluster, replicas, served, answer)
 
 

@@ -1,0 +1,17 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+# When the web servers have their new users and folders, and before the old ones go.
+---
+- name: Scheduled tasks and workers
+  hosts: "{{ ['web', 'ha_web_former_scheduler'] | select('in', groups) }}"
+  gather_facts: false
+  tags: &tags [scheduler, application]
+  vars:
+    wanted: "{{ 'scheduler' in ha_web_topology.nodes[inventory_hostname].roles | default([]) }}"
+  tasks:
+    - name: Deploy or remove the scheduler
+      ansible.builtin.include_role:
+        name: lvs.ha_web.scheduler
+        tasks_from: "{{ wanted | ternary('main', 'uninstall') }}"
+        apply: {tags: *tags}
+      when: wanted or 'ha_web_former_scheduler' in group_names

@@ -1,0 +1,57 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""The role's one call. The topology has checked tasks and workers."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import asdict, replace
+from typing import Any
+
+from ...module_utils._application.model import Application
+from ...module_utils._galera.layout import SCHEDULER_DATABASE
+from ...module_utils._track_paths import share_away
+from .._application.role import configured
+from .._fields import Problems
+from .._mariadb.accounts import derived_password
+from .._role import Role
+from . import declaration
+
+
+def configure(role: Role) -> dict[str, Any]:
+    """``settings`` is JSON for the programs on the node, and holds secrets."""
+    applications = [one for one in configured(role, role.applications) if one.tasks or one.workers]
+    listed = role.variable(declaration.VARIABLE) or []
+    own = declaration.tasks(Problems(), declaration.VARIABLE, listed, with_user=True)
+    secret = role.variable("__mariadb_secrets", {}).get("secret", "")
+    vip = role.topology["database"]["vip"]
+    login = {"host": vip, "user": SCHEDULER_DATABASE, "password": derived_password(secret, SCHEDULER_DATABASE)}
+    settings = {
+        "host": role.host,
+        "hosts": list(role.topology["groups"]["web"]),
+        **role.topology["scheduler"],
+        "database": {**login, "database": SCHEDULER_DATABASE} if vip else None,
+        "shares": {one["path"]: share_away(one["path"]) for one in role.node["mounts"]},
+        "applications": {one.name: _without_own_secrets(one) for one in applications},
+        "all_applications": [one.name for one in role.applications],
+        "tasks": {
+            **{task["name"]: {**task, "application": ""} for task in own},
+            **{f"{x.name}:{task['name']}": {**task, "application": x.name} for x in applications for task in x.tasks},
+        },
+        "workers": {
+            f"{one.name}:{worker['name']}:{number + 1}": {**worker, "application": one.name}
+            for one in applications
+            for worker in one.workers
+            for number in range(worker["processes"])
+        },
+    }
+    return {"errors": "", "settings": json.dumps(settings, indent=1)}
+
+
+def _without_own_secrets(one: Application) -> dict[str, Any]:
+    """What only the controller or the first installation needs stays away. The rest is needed to mask output."""
+    told = {name: value for name, value in one.install_env.items() if not name.startswith("HA_WEB_ADMIN_")}
+    files = dict.fromkeys(one.files, "")
+    return asdict(
+        replace(one, source="", ref="", access=[], install="", install_env=told, files=files, tasks=[], workers=[])
+    )

@@ -1,0 +1,84 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Why this server may not run something now. Each reason reads on after "because"; it is empty where there is none."""
+
+from __future__ import annotations
+
+import json
+import os
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from pathlib import Path
+
+from ansible_collections.lvs.ha_web.plugins.module_utils._application import live
+from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace
+
+from . import settings
+from .settings import Settings
+from .store import Version
+
+# Beside the applications, the subject of which servers compare versions.
+TASKS = ""
+MAINTENANCE = "its application is in maintenance"
+
+
+def own_versions(known: Settings) -> dict[str, Version]:
+    """Return what this server has, by subject."""
+    found = {TASKS: Version(known.version, known.written)}
+    for name, application in known.applications.items():
+        release = live.release(application)
+        found[name] = Version(release, live.record(application, release)["serial"], live.is_paused(application))
+    return found
+
+
+def compare(known: Settings, own: Mapping[str, Version], published: Mapping[str, Mapping[str, Version]]) -> None:
+    """Note for all programs of this server what follows from the versions of the others."""
+    found: dict[str, dict[str, str]] = {"newer": {}, "migrating": {}}
+    for subject, mine in own.items():
+        for host, other in published.get(subject, {}).items():
+            if host in known.hosts and host != known.host:
+                if other.serial > mine.serial and other.name != mine.name:
+                    found["newer"][subject] = host
+                if other.paused:
+                    found["migrating"][subject] = host
+    if found != _others():
+        replace(str(settings.RUN / "others.json"), json.dumps(found), durable=False)
+
+
+def outdated(known: Settings) -> str:
+    """A server that has missed a run of site would start tasks that are no longer declared."""
+    newer = _others()["newer"].get(TASKS)
+    return f"{known.host} has older tasks than {newer}" if newer else ""
+
+
+def hindrance(known: Settings, name: str) -> str:
+    """Of an application's tasks and workers; without a name, of the cluster's tasks."""
+    others = _others()
+    for one in [name] if name else known.applications:
+        if live.is_paused(known.applications[one]) or one in others["migrating"]:
+            return f"{one} is being migrated"
+    if not name:
+        return ""
+    application = known.applications[name]
+    if os.path.exists(application.maintenance_page):
+        return MAINTENANCE
+    if not live.release(application) or Path(application.home, "retired").exists():
+        return f"{known.host} has no release of {name}"
+    if name in others["newer"]:
+        return f"{known.host} has an older release than {others['newer'][name]}"
+    return missing_share(known, application.mounts.values())
+
+
+def missing_share(known: Settings, mount_points: Iterable[str]) -> str:
+    """Without a question to the storage, which may be silent."""
+    mounts = Path("/proc/self/mounts").read_text(encoding="utf-8", errors="replace")
+    for path in (one for one in mount_points if one in known.shares):
+        if f" {path} " not in mounts or os.path.exists(known.shares[path]):
+            return f"{known.host} lacks the share {path}"
+    return ""
+
+
+def _others() -> dict[str, dict[str, str]]:
+    with suppress(FileNotFoundError):
+        return dict(json.loads((settings.RUN / "others.json").read_bytes()))
+    return {"newer": {}, "migrating": {}}

@@ -1,0 +1,23 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+- name: Load the database's secrets
+  ansible.builtin.import_tasks: secrets.yml
+
+- name: Check that the scheduler's database exists
+  ansible.builtin.assert:
+    that: "'ha_web_scheduler' in __mariadb_existing or ansible_check_mode"
+    fail_msg: >-
+      No member of the database that can be reached has ha_web_scheduler. No task was changed. Run site.yml without tags
+      and limit.
+    quiet: true
+  when: __scheduler_has_database
+
+- name: Prepare package installation
+  ansible.builtin.include_role:
+    name: lvs.ha_web.packages
+
+- name: Install, configure and start the scheduler
+  lvs.ha_web.ensure:
+    role: "{{ __scheduler_role }}"
+    steps: "{{ __scheduler_steps }}"
