@@ -35,8 +35,12 @@ tasks:
     schedule: "* * * * *"
     command: |
       php -r '
-      define("DOING_AJAX", true);
-      register_shutdown_function(fn () => function_exists("did_action") && did_action("wp_loaded") || exit(1));
+      register_shutdown_function(function () {
+          if (!function_exists("did_action") || !did_action("wp_loaded")) {
+              echo "\nWordPress has not loaded. Is it installed, and does its database answer?\n";
+              exit(1);
+          }
+      });
       require getenv("DOCUMENT_ROOT") . "/wp-cron.php";'
 
 with_administrator:

@@ -26,3 +26,5 @@ ha_web_applications:
         defined('ABSPATH') || define('ABSPATH', __DIR__ . '/');
         $table_prefix = 'wp_';
         require_once ABSPATH . 'wp-settings.php';
+    tasks:
+      - {name: tick, schedule: "*:*:0/20", command: echo $HA_WEB_PLANNED >>/var/tmp/ticks, start_within: 3600}
