@@ -341,6 +341,7 @@ def test_short_form_states_everything() -> None:
         "eaccelerator_peers": {},
         "replicated_storage": {"hosts": {}, "volumes": []},
         "applications": {},
+        "scheduler": {"version": "", "server": ""},
         "single_points": {},
         "monitor": {
             "enabled": True,

@@ -26,7 +26,8 @@ MAY_IMPORT = {
     "storage": {"storage", "declared", "rules", "derived", "model"},
     "database": {"database", "declared", "rules", "derived", "model"},
     "clusters": {"declared", "model", "tiers"},
-    "build": {"clusters", "declared", "rules", "derived", "model", "storage", "database"},
+    "scheduler": {"declared", "model"},
+    "build": {"scheduler", "clusters", "declared", "rules", "derived", "model", "storage", "database"},
 }
 
 
