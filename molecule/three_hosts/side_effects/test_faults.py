@@ -11,7 +11,8 @@ from collections.abc import Iterator
 import pytest
 from lab.cluster import Cluster
 from lab.commands.status import table
-from lab.faults.hosts import FAULTS, Result, inject, wait_until_whole
+from lab.faults.hosts import FAULTS, Result, inject, now, wait_until_whole
+from lab.measure import ticks
 from lab.measure.people import UPLOADS, People
 from lab.measure.storage import Storage
 from lab.measure.visitors import SHARE, counters
@@ -80,6 +81,17 @@ def test_round(cluster: Cluster, upload: str, number: int) -> None:
     tell(f"round {number}, confirmed: {confirmed}; sessions emptied: {len(emptied)}; lost: {losses or 'nothing'}")
     assert losses == []
     assert [words for one in results for words in one.unexcused()] + people.failed(people.judged_until) == []
+
+
+def test_task_has_started_once_for_each_time_through_all_faults(cluster: Cluster) -> None:
+    """Only a host that is lost between its claim and the start may take a time along."""
+    ticks.wait(cluster, "tick", now(cluster) - 30)
+    runs = ticks.read(cluster, "tick")
+    faults = [one for results in SEEN.values() for one in results if one.name != "reboot"]
+    missed = ticks.missed(runs, 30)
+    tell(f"a task ran {len(runs)} times on {len({one.host for one in runs})} hosts, and missed {len(missed)}")
+    assert ticks.twice(runs) == []
+    assert [planned for planned in missed if not any(-5 < one.at - planned < 30 for one in faults)] == []
 
 
 def test_hosts_fit_into_two_gibibytes(cluster: Cluster) -> None:

@@ -27,4 +27,10 @@ ha_web_applications:
         $table_prefix = 'wp_';
         require_once ABSPATH . 'wp-settings.php';
     tasks:
-      - {name: tick, schedule: "*:*:0/20", command: echo $HA_WEB_PLANNED >>/var/tmp/ticks, start_within: 3600}
+      - name: tick
+        schedule: "*:*:0/30"
+        command: echo tick $HA_WEB_PLANNED $(date +%s) $(whoami) $PWD >>/var/tmp/ticks-$(whoami)
+        # All hosts lose power, and on a slow machine they take their time.
+        start_within: 3600
+        # Or the lease of a host that has died over a run would hold the next up for a minute.
+        overlap: true
