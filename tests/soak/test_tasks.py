@@ -38,6 +38,13 @@ def note(what: str, planned: str = "${HA_WEB_PLANNED:-$(date +%s)}") -> str:
     return f"echo {what} {planned} $(date +%s) $(whoami) $PWD >>/var/tmp/ticks-$(whoami)"
 
 
+# Asked to stop, it finishes its job, which takes longer than the shell lives.
+WORKER = f"""
+test ! -e data/broken || {{ echo no queue; exit 7; }}
+{note("worker")}
+sh -c 'trap ok=no TERM; until [ $ok ]; do sleep 1; done; sleep 2; {note("stopped")}' &
+wait
+"""
 PROBE = {
     "name": "probe",
     "source": str(SOURCES / "probe"),
@@ -51,14 +58,7 @@ PROBE = {
         {"name": "long", "schedule": "@yearly", "command": f"{note('long')}; sleep 600"},
         {"name": "talk", "schedule": "@yearly", "command": 'echo "<b>Zwölf</b> 100% $API_TOKEN"; test -e data/fixed'},
     ],
-    # It finishes its job, which takes longer than the shell lives.
-    "workers": [
-        {
-            "name": "queue",
-            "command": f"test ! -e data/broken || {{ echo no queue; exit 7; }}; {note('worker')};"
-            f" sh -c {shlex.quote(f'trap ok=no TERM; until [ $ok ]; do sleep 1; done; sleep 2; ' + note('stopped'))} & wait",
-        }
-    ],
+    "workers": [{"name": "queue", "command": WORKER}],
 }
 
 
@@ -253,9 +253,7 @@ def test_release_waits_for_tasks_and_workers_and_none_starts_in_its_migration(
 
 def test_no_minute_was_started_twice_or_missed(site: EditedSite) -> None:
     runs = ticks.read(site.cluster, "minute")
-    print(
-        f"{len(runs)} minutes on {len({one.host for one in runs})} hosts, {max(x.at - x.planned for x in runs)} s late at most"
-    )
+    print(f"{len(runs)} minutes; seconds late:", [(one.host, one.at - one.planned) for one in runs])
     assert (ticks.twice(runs), ticks.missed(runs, 60)) == ([], [])
 
 

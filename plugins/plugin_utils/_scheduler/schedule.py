@@ -46,7 +46,7 @@ def calendars(schedule: str) -> list[str]:
     zone = "UTC"
     if words[1:] and words[-1] in _zones():
         zone = _zones()[words.pop()]
-    elif words[1:] and re.fullmatch(r"[a-z]+/[a-z_/+-]+|[a-z]{1,3}[sd]t", words[-1]):
+    elif words[1:] and re.fullmatch(r"[a-z]+/[a-z_/+-]+|[a-z]{1,2}[sd]t|[cewm]et|gmt", words[-1]):
         raise ScheduleError("has an unknown time zone", "Write UTC, or a place: Europe/Berlin.")
     if words == ["@reboot"]:
         raise ScheduleError("is no time", "For a command that always runs, declare a worker.")

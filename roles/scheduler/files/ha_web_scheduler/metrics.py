@@ -57,7 +57,7 @@ class Writer:
     def write(self, known: Settings, reports: Mapping[str, Report]) -> None:
         """Write both files."""
         workers = {instance: worker.status(instance) for instance in known.workers}
-        texts = _figures(known, reports, workers), _outputs(reports, workers)
+        texts = figures(known, reports, workers), outputs(reports, workers)
         if texts == self._written and time.monotonic() < self._again:
             return
         self._written, self._again = texts, time.monotonic() + _EVERY_S
@@ -71,7 +71,7 @@ class Writer:
             replace(TEXTFILE, now + texts[0], durable=False)
 
 
-def _figures(known: Settings, reports: Mapping[str, Report], workers: Mapping[str, worker.Status]) -> str:
+def figures(known: Settings, reports: Mapping[str, Report], workers: Mapping[str, worker.Status]) -> str:
     rows = {key: one.row for key, one in reports.items() if one.row}
     ended = {key: row.last for key, row in rows.items() if row.last}
     declared = {
@@ -101,7 +101,7 @@ def _figures(known: Settings, reports: Mapping[str, Report], workers: Mapping[st
     return "".join(metric(f"ha_web_{name}", "gauge", meaning, samples) for (name, meaning), samples in gauges.items())
 
 
-def _outputs(reports: Mapping[str, Report], workers: Mapping[str, worker.Status]) -> str:
+def outputs(reports: Mapping[str, Report], workers: Mapping[str, worker.Status]) -> str:
     ended = {key: one.row.last for key, one in reports.items() if one.row and one.row.last}
     samples = [({"task": key, "output": one.output}, one.started) for key, one in ended.items()]
     samples += [({"worker": key, "output": one.output}, 0) for key, one in workers.items() if one.state == "failing"]

@@ -15,7 +15,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.module_utils._application import folders, gate, maintenance, php, secret
+from ansible_collections.lvs.ha_web.plugins.module_utils._application import (
+    folders,
+    gate,
+    live,
+    maintenance,
+    php,
+    secret,
+)
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, Move, ReleaseError
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.node import Node, undeclared
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._release.moves import moves
@@ -633,3 +640,34 @@ def test_server_that_missed_a_release_is_not_up_to_date(servers: Servers) -> Non
     servers.deploy("new", "2", hosts="b")
     answers = [{"host": host, "seen": {"shop": seen}} for host, seen in servers.seen("abc").items()]
     assert up_to_date([{"unreachable": True}, *answers], "shop") == ["b"]
+
+
+def test_migration_waits_for_tasks_and_pauses_them_until_its_end(servers: Servers) -> None:
+    servers.keys |= {"once": f"test -e {servers.folder}/b.gate.paused", "once_timeout": 1}
+    with live.use(servers.application("b")), pytest.raises(ReleaseError, match="a task or worker still runs after 1 s"):
+        servers.deploy("new", "2")
+    assert servers.read() == "11"
+    assert not any(live.is_paused(servers.application(host)) for host in "ab")
+    servers.keys["once_timeout"] = 600
+    servers.deploy("new", "2")
+    assert servers.read() == "22"
+    assert not any(live.is_paused(servers.application(host)) for host in "ab")
+
+
+def test_pause_ends_without_the_controller(servers: Servers, monkeypatch: pytest.MonkeyPatch) -> None:
+    application, clock = servers.application("a"), time.monotonic
+    live.pause(application)
+    with live.use(application) as release:
+        assert release == ""
+    monkeypatch.setattr(time, "monotonic", lambda: clock() + 2 * application.once_timeout + 121)
+    assert not live.is_paused(application)
+
+
+def test_release_that_a_task_uses_is_kept(servers: Servers) -> None:
+    servers.keys["keep"] = 2
+    with live.use(servers.application("a")) as first:
+        for page in "234":
+            servers.deploy("new", page)
+    assert [first in servers.seen()[host]["has"] for host in "ab"] == [True, False]
+    servers.deploy("new", "5")
+    assert first not in servers.seen()["a"]["has"]

@@ -112,6 +112,8 @@ def healthy(role: str = "operator") -> State:
         "version": "0.3.0",
         "verdict": {"level": "ok", "text": "All is well: 1 service, 3 of 3 servers, lvs1 is master."},
         "causes": [],
+        "tasks": [],
+        "workers": [],
         "sites": [{**_site("blog", now), "servers": [_site(name, now) for name in SERVERS]}],
         "directors": [_director(name, number, now) for number, name in enumerate(DIRECTORS)],
         "services": [

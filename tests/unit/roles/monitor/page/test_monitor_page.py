@@ -11,6 +11,7 @@ from urllib.parse import quote
 
 import pytest
 from ha_web_monitor.view import Seen
+from ha_web_scheduler.metrics import Report
 from lab.settings import BUILD
 from playwright.sync_api import Page, expect
 from unit.roles.monitor.page import monitor_states as states
@@ -18,7 +19,8 @@ from unit.roles.monitor.page.looking import Look, go
 from unit.roles.monitor.page.monitor_server import Monitor
 from unit.roles.monitor.service import test_monitor_database as database
 from unit.roles.monitor.service import test_monitor_storage as storage
-from unit.roles.monitor.service.cluster import DEAD
+from unit.roles.monitor.service import test_monitor_tasks as tasks
+from unit.roles.monitor.service.cluster import DEAD, configuration
 from unit.roles.monitor.service.test_monitor_sites import large
 from unit.roles.monitor.service.test_monitor_state import told
 
@@ -405,3 +407,18 @@ def test_errors_are_told_in_the_words_of_the_service(look: Look, monitor: Monito
     for view in ("timeline", "configuration", "audit", "history"):
         go(page, view)
         expect(page.locator("#main")).to_contain_text(words)
+
+
+@pytest.mark.parametrize("width", [1280, 360])
+def test_output_of_tasks_and_workers_stays_text(look: Look, monitor: Monitor, tmp_path: Path, width: int) -> None:
+    scrapes = tasks.both(Report(tasks.FAILED, tasks.AT)) | tasks.web("web1", Report(tasks.FAILED), tasks.FAILING)
+    made = told(configuration(tmp_path), scrapes)
+    monitor.state = {**states.healthy(), "tasks": made["tasks"], "workers": made["workers"]}
+    page = look()
+    page.set_viewport_size({"width": width, "height": 900})
+    for words in ("ended with status 1", "web1: ended with status 7"):
+        page.get_by_text(words, exact=True).click()
+    assert page.locator(".output pre").all_inner_texts() == [tasks.OUTPUT] * 2
+    assert "failing 1 of 2" in " ".join(row(page, "blog:queue").split())
+    page.screenshot(path=BUILD / f"pictures/tasks-{width}.png", full_page=True)
+    assert page.evaluate("document.documentElement.scrollWidth") <= width

@@ -19,6 +19,7 @@ from unit.roles.monitor.service import test_monitor_storage as storage
 from unit.roles.monitor.service.cluster import NOW, VIP, configuration, well
 from unit.roles.monitor.service.test_monitor_sites import VISITS
 from unit.roles.monitor.service.test_monitor_state import FOUND
+from unit.roles.monitor.service.test_monitor_tasks import SITUATIONS
 
 LVS1, LVS2, WEB1, WEB2, STORE1 = (
     f"node={name} job=node instance=10.0.0.{number}:9100"
@@ -83,6 +84,13 @@ SITE_ALERTS = {
     "maintenance": [],
     "half in maintenance": ["MaintenanceDiffers warning site=blog"],
 }
+TASK_ALERTS = {
+    "failed": ["TaskFailed warning task=blog:cron"],
+    "late": ["TaskLate warning task=blog:cron"],
+    "nobody runs it": ["TasksStalled warning task=blog:cron"],
+    "one is outdated": [f"TasksOutdated warning {WEB1}"],
+    "a worker fails": [f"WorkerDown warning {WEB1} worker=blog:queue"],
+}
 MAIL_ALERTS = {"no relay": [f"MailFailing warning {LVS1}", f"MailFailing warning {LVS2}"]}
 
 
@@ -117,6 +125,11 @@ def test_what_fires_for_sites(tmp_path: Path, name: str) -> None:
     fires(tmp_path, configuration(tmp_path), scrapes, SITE_ALERTS[name], after="45s")
 
 
+@pytest.mark.parametrize("name", TASK_ALERTS)
+def test_what_fires_for_tasks(tmp_path: Path, name: str) -> None:
+    fires(tmp_path, configuration(tmp_path), {**well(), **SITUATIONS[name][0]}, TASK_ALERTS[name])
+
+
 def test_what_fires_for_mail(tmp_path: Path) -> None:
     mail = {"to": ["ops@example.org"], "sender": "", "relay": "mail", "port": 25, "url": ""}
     fires(tmp_path, configuration(tmp_path, mail=mail), well(), MAIL_ALERTS["no relay"])
@@ -141,7 +154,7 @@ def fires(tmp_path: Path, cluster: Configuration, scrapes: Scrapes, alerts: list
 
 def test_each_alert_is_seen_to_fire_and_is_in_the_manual() -> None:
     names = set(re.findall(r"alert: (\w+)", RULES.read_text()))
-    tables = (ALERTS, DATABASE_ALERTS, STORAGE_ALERTS, SITE_ALERTS, MAIL_ALERTS)
+    tables = (ALERTS, DATABASE_ALERTS, STORAGE_ALERTS, SITE_ALERTS, TASK_ALERTS, MAIL_ALERTS)
     here = {f"HaWeb{one.split()[0]}" for table in tables for alerts in table.values() for one in alerts}
     assert names == here | set(re.findall(r'alertname="(\w+)"', TESTS.read_text()))
     assert names == set(re.findall(r"HaWeb\w+", (RULES.parents[3] / "docs/monitor.md").read_text()))
