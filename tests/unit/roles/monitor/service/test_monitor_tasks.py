@@ -66,7 +66,8 @@ def test_task_of_all_servers_has_a_row_for_each(tmp_path):
     made = told(configuration(tmp_path), web("web1", LATE, servers="all") | web("web2", WELL, servers="all"))
     assert [(one["only"], one["state"]) for one in made["tasks"]] == [("web1", "late"), ("web2", "ok")]
     assert made["findings"][0]["text"] == (
-        "The task blog:cron is late on web1: it has not started at 2025-11-24 15:56 UTC, because blog is being migrated."
+        "The task blog:cron is late on web1: it has not started at 2025-11-24 15:56 UTC,"
+        " because blog is being migrated."
     )
 
 
