@@ -45,10 +45,11 @@
         tasks_from: uninstall
       loop: [monitor, exporter]
 
-    - name: Remove scheduled tasks and workers
+    - name: Remove scheduled tasks, workers and backups
       ansible.builtin.include_role:
-        name: lvs.ha_web.scheduler
+        name: lvs.ha_web.{{ item }}
         tasks_from: uninstall
+      loop: [scheduler, backup]
       when: inventory_hostname in ha_web_topology.groups.web + ha_web_topology.groups.retired
 
     # From the clients inwards, so nothing that still runs depends on what goes.

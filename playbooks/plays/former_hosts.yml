@@ -4,12 +4,13 @@
 - name: Find the former hosts of optional tiers and roles
   hosts: "{{ groups | lvs.ha_web.cluster_groups(retired=true) }}"
   gather_facts: false
-  tags: [mariadb, glusterfs, nfs, scheduler, application]
+  tags: [mariadb, glusterfs, nfs, scheduler, application, backup]
   tasks:
-    - name: Look for files of the database, of replicated storage and of the scheduler
+    - name: Look for files of optional tiers and roles
       ansible.builtin.find:
         paths: [/etc, /etc/sysctl.d]
-        patterns: [ha-web-database, ha-web-garbd, ha-web-glusterfs, ha-web-scheduler, 60-ha-web-database.conf]
+        patterns: [ha-web-database, ha-web-garbd, ha-web-glusterfs, ha-web-scheduler, ha-web-backup,
+                   60-ha-web-database.conf]
         file_type: any
       register: ha_web_traces
 
@@ -25,4 +26,5 @@
           - {tier: arbitrator, path: /etc/ha-web-garbd}
           - {tier: replicated_storage, path: /etc/ha-web-glusterfs}
           - {tier: scheduler, path: /etc/ha-web-scheduler}
+          - {tier: backup, path: /etc/ha-web-backup}
       changed_when: false

@@ -24,7 +24,9 @@
         tasks_from: preflight
         apply: {tags: [application, keepalived]}
       tags: [application, keepalived]
-      when: ha_web_applications | default([], true) | length > 0 and inventory_hostname in ha_web_topology.groups.web
+      when:
+        - ha_web_applications | default([], true) | length > 0 and inventory_hostname in ha_web_topology.groups.web
+        - __releases_come_from_backup is not defined
 
 - name: Check directors
   hosts: directors

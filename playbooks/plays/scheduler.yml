@@ -5,7 +5,7 @@
 - name: Scheduled tasks and workers
   hosts: "{{ ['web', 'ha_web_former_scheduler'] | select('in', groups) }}"
   gather_facts: false
-  tags: &tags [scheduler, application]
+  tags: &tags [scheduler, application, backup]
   vars:
     wanted: "{{ 'scheduler' in ha_web_topology.nodes[inventory_hostname].roles | default([]) }}"
   tasks:

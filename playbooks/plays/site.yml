@@ -38,6 +38,8 @@
   ansible.builtin.import_playbook: storage/close.yml
 - name: Deploy monitoring
   ansible.builtin.import_playbook: monitor.yml
+- name: Deploy backups
+  ansible.builtin.import_playbook: backup/deploy.yml
 - name: Uninstall, only with its tag
   ansible.builtin.import_playbook: ../uninstall.yml
   tags: [never, uninstall]

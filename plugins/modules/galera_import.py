@@ -24,6 +24,10 @@ options:
     description: The database, which must have no table.
     type: str
     required: true
+  first:
+    description: For a restore. V(create) creates a database that is missing; V(drop) also drops all that is in it.
+    type: str
+    choices: [create, drop]
 attributes:
   check_mode:
     description: Reads the dump, and loads nothing.
@@ -58,12 +62,18 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._galera.sql import Gale
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(
-        {"path": {"type": "path", "required": True}, "database": {"type": "str", "required": True}},
+        {
+            "path": {"type": "path", "required": True},
+            "database": {"type": "str", "required": True},
+            "first": {"type": "str", "choices": ["create", "drop"]},
+        },
         supports_check_mode=True,
     )
-    path, database = module.params["path"], module.params["database"]
+    path, database, first = (module.params[key] for key in ("path", "database", "first"))
     try:
-        summary = importer.check(path, database)
+        summary = importer.check(path, database, first)
+        if first and not module.check_mode:
+            importer.prepare(database, first)
         if not module.check_mode:
             importer.load(path, database, summary)
         keyless = [one for one in state.tables()["keyless"] if one.startswith(f"{database}.")]

@@ -38,6 +38,7 @@ _ELSEWHERE = {
     "ha_web_databases": rf"ha_web_({_DB}|dbs|{_DB}_(names?|databases))",
     "ha_web_tasks": r"ha_web_(cron(tab|_?jobs)?|jobs|scheduled_tasks|schedules?|timers)",
     "workers of an application in ha_web_applications": r"ha_web_workers",
+    "ha_web_backup": r"(ha_web_)?backup_(repository|repo|password|schedule|keep)|ha_web_(backups|restic)",
     "mariadb_settings": rf"ha_web_{_DB}_(settings|options|config)",
     "keepalived_interface": r"ha_web_(vip_)?interface",
     "keepalived_priority": r"ha_web_(priority|master)|keepalived_(state|role)",

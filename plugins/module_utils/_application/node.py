@@ -13,6 +13,7 @@ moves.json                  folders whose files are being copied to another plac
 secret                      what its secrets are derived from
 installed                   the command install has succeeded here
 maintenance.html, .serial   the page that visitors get in its place, and when that was last switched
+restored                    the release that a backup has brought, until it is live
 claim                       the run that has begun last
 retired                     the inventory no longer declares the application
 """
@@ -58,6 +59,7 @@ class Node:
         self._retired = self._home / "retired"
         self._part = self._home / "releases/.part"
         self._installed = self._home / "installed"
+        self._restored = self._home / "restored"
 
     @property
     def _commands(self) -> Commands:
@@ -73,6 +75,7 @@ class Node:
             "has": [name for name in self._releases() if os.path.exists(self._application.archive(name))],
             "free": shutil.disk_usage(disk).free,
             "installed": self._installed.exists(),
+            "restored": self._restored.read_text(encoding="utf-8") if self._restored.exists() else "",
             **self.in_service(),
             **{"differs": [], "refusal": "", "conflict": ""},
         }
@@ -99,6 +102,14 @@ class Node:
         lasting = [place for path, place in overlay.links().items() if path not in self._application.writable]
         filled = self.folders.with_files(one for one in lasting if one not in self._application.links.values())
         return {**known, "links": overlay.links(), "public": overlay.public, "filled": filled, "in_service": True}
+
+    def adopt(self, release: str, archive: str) -> None:
+        """Take a release from a backup. site makes it live without install and once: its data is restored with it."""
+        self._refuse_others()
+        self._part.parent.mkdir(parents=True, exist_ok=True)
+        self._unpack(release, archive)
+        replace(str(self._installed), "")
+        replace(str(self._restored), release)
 
     def prepare(self, plan: Plan, archive: str, leads: bool, new_secret: str = "") -> None:
         """Unpack and warm a release beside the one that serves, or bring that one up to date.
@@ -173,6 +184,7 @@ class Node:
         live.resume(self._application)
         if self.serving() != plan["release"]:
             raise ReleaseError(f"{self._application.current} could not be replaced. Check the disk.")
+        self._restored.unlink(missing_ok=True)
         flush(self._application.home)
         switched = os.lstat(self._application.current).st_ctime
         if php.is_running() and self._releases()[1:]:
@@ -211,6 +223,7 @@ class Node:
         changed = self.settle()
         self.folders.end_moves()
         self._retired.unlink(missing_ok=True)
+        self._restored.unlink(missing_ok=True)
         return changed
 
     def retire(self) -> bool:

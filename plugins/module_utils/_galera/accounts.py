@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from .layout import OWN_DATABASE
+from .layout import OWN_DATABASE, ROUTINES
 from .sql import GaleraError, account, identifier, literal, pattern, query
 
 # The accounts that we have made. Only these are ever changed or dropped.
@@ -48,7 +48,7 @@ def read() -> Present:
     by_name = {account(*one): one for one in (ours or set()) & set(hashes)}
     for (line,) in query("".join(f"SHOW GRANTS FOR {one};" for one in by_name)):
         privileges, on, rest = line.removeprefix("GRANT ").partition(" ON `")
-        database, to, grantee = rest.partition("`.* TO ")
+        database, to, grantee = rest.replace("mysql`.`proc` TO ", f"{ROUTINES}`.* TO ").partition("`.* TO ")
         if on and to and grantee in by_name:
             grants[by_name[grantee]][database] = sorted(privileges.split(", "))
     return Present(collations, hashes, grants, ours)
@@ -95,7 +95,8 @@ def _account(present: Present, one: Account, user: Mapping[str, Any], revoke: bo
     has = present.grants.get(one, {})
     wanted = {pattern(database): privileges for database, privileges in user["grants"].items()}
     for database in dict.fromkeys([*wanted, *has]):
-        old, new, on = set(has.get(database, ())), set(wanted.get(database, ())), f"ON {identifier(database)}.*"
+        old, new = set(has.get(database, ())), set(wanted.get(database, ()))
+        on = f"ON {ROUTINES}" if database == ROUTINES else f"ON {identifier(database)}.*"
         statements = []
         taken = set() if _ALL in new or not revoke else old - new
         if taken:

@@ -21,11 +21,11 @@ def _tables(database: str) -> list[list[str]]:
     )
 
 
-def check(path: str, database: str) -> dump.Summary:
-    """Read the whole dump before anything is loaded."""
-    if not query(f"SHOW DATABASES LIKE '{pattern(database)}'"):
+def check(path: str, database: str, first: str = "") -> dump.Summary:
+    """Read the whole dump before anything is loaded. ``first`` is what ``prepare`` will do."""
+    if not first and not query(f"SHOW DATABASES LIKE '{pattern(database)}'"):
         raise GaleraError(f"The database {database} does not exist yet. Run site.yml first.")
-    if tables := _tables(database):
+    if first != "drop" and (tables := _tables(database)):
         raise GaleraError(
             f"The database {database} is not empty: it has {len(tables)} tables, such as {tables[0][0]}."
             " Nothing was imported. Declare another database for the dump, or drop the tables yourself."
@@ -33,6 +33,16 @@ def check(path: str, database: str) -> dump.Summary:
     summary = dump.Summary()
     deque(dump.converted(dump.lines(path), summary), 0)
     return summary
+
+
+def prepare(database: str, first: str) -> None:
+    """For a restore: create a database that is missing, or drop all in one. Its collation and its grants stay."""
+    name, where = identifier(database), f"schema_name = {literal(database)}"
+    found = query(f"SELECT default_collation_name FROM information_schema.schemata WHERE {where}")
+    if not found:
+        query(f"CREATE DATABASE {name}")
+    elif first == "drop":
+        query(f"DROP DATABASE {name}; CREATE DATABASE {name} COLLATE {identifier(found[0][0])}")
 
 
 def load(path: str, database: str, summary: dump.Summary) -> None:

@@ -34,4 +34,6 @@ MEMBER_USER = "ha_web_member"
 IMPORT_USER = "ha_web_import"
 # Where web servers claim scheduled tasks, as a user of the same name.
 SCHEDULER_DATABASE = "ha_web_scheduler"
+# Backups are made as this user. A dump has the routines only if it can read their table.
+BACKUP_USER, ROUTINES = "ha_web_backup", "mysql.proc"
 SYSTEM_DATABASES = ("mysql", "sys", "performance_schema", "information_schema")

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
-from ...module_utils._galera.layout import MEMBER_USER, OWN_DATABASE, SYSTEM_DATABASES
+from ...module_utils._galera.layout import BACKUP_USER, MEMBER_USER, OWN_DATABASE, SYSTEM_DATABASES
 from .._fields import Entry, Problems, entries, quote, quote_name
 
 ALL = "ALL PRIVILEGES"
@@ -22,7 +22,7 @@ PRIVILEGES = (
 )
 _SHORT = {"all": ALL.lower()}
 NAME = re.compile(r"[A-Za-z0-9_-]{1,64}")
-_RESERVED = (*SYSTEM_DATABASES, OWN_DATABASE, MEMBER_USER, "root", "public", "debian-sys-maint")
+_RESERVED = (*SYSTEM_DATABASES, OWN_DATABASE, MEMBER_USER, BACKUP_USER, "root", "public", "debian-sys-maint")
 _COLLATION = re.compile(r"[A-Za-z0-9]+_\w+|binary", re.ASCII)
 _USER_KEYS = ("name", "password", "databases", "privileges", "clients")
 # For the keys that other roles have.

@@ -93,6 +93,8 @@ def _users(problems: Problems, role: Role, secret: str) -> list[dict[str, Any]]:
         for one in declared:
             password = given.get(one["name"]) or derived_password(secret, one["name"])
             found.append(_user(one["name"], password, one["clients"], one["databases"], one["privileges"]))
+            if one["name"] == layout.BACKUP_USER:
+                found[-1]["grants"][layout.ROUTINES] = ["SELECT"]
     for entry, user in read_users(problems, "mariadb_users", role["users"]):
         entry.require("clients", "Write the addresses or networks that it connects from: clients: [192.0.2.21].")
         networks = [

@@ -63,11 +63,13 @@ def plan(
         raise ReleaseError(f"it is not yet on {', '.join(bare)}. Run lvs.ha_web.site first.")
     serials = sorted({one["serial"] for one in seen.values()})
     made = Plan(application.name, right["release"], right["release"], right["serial"], right["before"], serials)
-    room = 0
+    room, restored = 0, right.get("restored", "")
     if wanted == "former":
         if not made.before:
             raise ReleaseError(f"no release before {made.release} is kept. Deploy the one you want from its source.")
         made = _next(application, made, made.before[0], made.before[1:], "once_back")
+    elif wanted == "same" and restored not in ("", made.release):
+        made = _next(application, made, restored, [made.release, *made.before], "")
     elif wanted == "new" or not made.release:
         name, archive, room = pack(application, folder)
         made = replace(made, archive=str(archive))
@@ -186,7 +188,7 @@ def _next(application: Application, last: Plan, release: str, before: Sequence[s
         # Servers that do not answer may know of more: a first release loses against all, and another wins.
         serial=max(last.serial + 1, int(time.time())) if last.release else 1,
         before=[one for one in before if one not in ("", release)][: application.keep - 1],
-        command=command if getattr(application, command) else "",
+        command=command if command and getattr(application, command) else "",
         strict=bool(last.release),
     )
 

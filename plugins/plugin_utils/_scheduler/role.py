@@ -12,6 +12,7 @@ from ...module_utils._application.model import Application
 from ...module_utils._galera.layout import SCHEDULER_DATABASE
 from ...module_utils._track_paths import share_away
 from .._application.role import configured
+from .._backup.role import scheduled_tasks
 from .._fields import Problems
 from .._mariadb.accounts import derived_password
 from .._role import Role
@@ -22,7 +23,7 @@ def configure(role: Role) -> dict[str, Any]:
     """``settings`` is JSON for the programs on the node, and holds secrets."""
     applications = [one for one in configured(role, role.applications) if one.tasks or one.workers]
     listed = role.variable(declaration.VARIABLE) or []
-    own = declaration.tasks(Problems(), declaration.VARIABLE, listed, with_user=True)
+    own = declaration.tasks(Problems(), declaration.VARIABLE, listed, with_user=True) + scheduled_tasks(role)
     secret = role.variable("__mariadb_secrets", {}).get("secret", "")
     vip = role.topology["database"]["vip"]
     login = {"host": vip, "user": SCHEDULER_DATABASE, "password": derived_password(secret, SCHEDULER_DATABASE)}

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 
-from . import scheduler
+from . import backup, scheduler
 from .clusters import Groups, clusters, overlaps, without_web
 from .database import tier as database
 from .declared.inventory import Inventory, Reader
@@ -24,13 +24,15 @@ _PACKAGES = (storage, database)
 def build(inventory: Inventory) -> Topology:
     """Return the topology of an inventory that is one cluster."""
     reader = Reader(inventory)
-    declared = reader.declaration([scheduler.read, *(tier.read for tier in _PACKAGES)])
+    stages = [scheduler.read, backup.read_tasks, *(tier.read for tier in _PACKAGES), backup.read_contents]
+    declared = reader.declaration(stages)
     if problems := reader.problems() + validate(declared, [tier.RULES for tier in _PACKAGES]):
         raise TopologyError(problems)
     topology = derive(declared, [tier.open_ports for tier in _PACKAGES])
     for tier in _PACKAGES:
         tier.derive(topology, declared)
     scheduler.derive(topology, declared)
+    backup.derive(topology, declared)
     topology.single_points.update(single_points(declared))
     topology.summary.extend(f"single point of failure: {words}" for words in topology.single_points.values())
     return topology

@@ -664,6 +664,16 @@ class Scheduler:
     server: str = ""
 
 
+@dataclass
+class Backup:
+    """The names of what is backed up. ``on_share`` is whether the repository lies on one."""
+
+    declared: bool = False
+    databases: list[str] = field(default_factory=list)
+    shares: list[str] = field(default_factory=list)
+    on_share: bool = False
+
+
 @dataclass(frozen=True)
 class Topology:
     directors: list[Director]
@@ -697,6 +707,7 @@ class Topology:
     # Internal.
     applications: dict[str, Entrance] = field(default_factory=dict)
     scheduler: Scheduler = field(default_factory=Scheduler)
+    backup: Backup = field(default_factory=Backup)
     # What the cluster would not survive, a sentence for each host or server.
     single_points: dict[str, str] = field(default_factory=dict)
     # Empty for the only one of an inventory.

@@ -61,7 +61,12 @@ INVENTORY_GROUPS = tuple(tier.name for tier in TIERS.values() if tier.group == t
 
 
 def roles(
-    tiers: Iterable[str], *, monitored: bool = True, applications: bool = True, scheduled: bool = False
+    tiers: Iterable[str],
+    *,
+    monitored: bool = True,
+    applications: bool = True,
+    scheduled: bool = False,
+    backed_up: bool = False,
 ) -> list[str]:
     """Return all roles of a host in these tiers: theirs, and those that span tiers."""
     names = list(tiers)
@@ -70,6 +75,8 @@ def roles(
         found.append("application")
     if scheduled and "web" in names:
         found.append("scheduler")
+    if backed_up and "web" in names:
+        found.append("backup")
     if monitored:
         found += ["exporter", "monitor"] if {"directors", "monitor"} & set(names) else ["exporter"]
     return list(dict.fromkeys(found)) if names else []

@@ -50,6 +50,7 @@
       lvs.ha_web.galera_import:
         path: "{{ __mariadb_upload.path }}/dump"
         database: "{{ __mariadb_into }}"
+        first: "{{ __mariadb_first | default(omit) }}"
       check_mode: "{{ ansible_check_mode }}"
       register: __mariadb_imported
 

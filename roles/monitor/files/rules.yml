@@ -159,6 +159,26 @@ groups:
         for: 30s
         labels: {severity: warning}
         annotations: *words
+      - alert: HaWebBackupFailed
+        expr: max without (text, remedy) (ha_web_finding{code="backup_failed"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebBackupRepository
+        expr: max without (text, remedy) (ha_web_finding{code="backup_repository"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebBackupOverdue
+        expr: max without (text, remedy) (ha_web_finding{code="backup_overdue"})
+        for: 15s
+        labels: {severity: critical}
+        annotations: *words
+      - alert: HaWebBackupProofOverdue
+        expr: max without (text, remedy) (ha_web_finding{code="proof_overdue"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
       - alert: HaWebMailFailing
         expr: max without (text, remedy) (ha_web_finding{code="mail_failing"})
         for: 30s

@@ -127,14 +127,20 @@ argument_specs:
         version_added: 0.4.0
       ha_web_tasks:
         description:
-          - Scheduled tasks of the cluster, a list of mappings with C(name), C(command) and C(schedule). The same for all
-            hosts.
+          - Scheduled tasks of the cluster, a list of mappings with C(name), C(command) and C(schedule). The same for
+            all hosts.
           - C(docs/tasks.md) shows every key.
         version_added: 0.5.0
       ha_web_task_server:
         description: The web server that runs scheduled tasks where the cluster has no database. By default the first.
         version_added: 0.5.0
         type: str
+      ha_web_backup:
+        description:
+          - Nightly backups by restic, a mapping with C(repository) and C(password). The same for all hosts.
+          - C(docs/backups.md) shows every key.
+        type: raw
+        version_added: 0.5.0
       ha_web_shares:
         description:
           - Folders on storage hosts, a filer, GlusterFS or CephFS, a list of mappings. The same for all hosts.

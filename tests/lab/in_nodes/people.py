@@ -6,6 +6,8 @@
     people.py use ADDRESS UPLOAD NAME    until SIGTERM; prints its pid, then a line for each request
     people.py count ADDRESS NAME TIMES   raises both counters of count.php so often, from six threads; prints the values
     people.py queue ADDRESS TIMES        so many requests at once hold a session for 1 s each; prints the values
+    people.py fill ADDRESS TIMES         so many posts and uploads; prints the editor's cookies and the uploads
+    people.py again ADDRESS PRINTED      with what fill has printed: is still logged in, and gets all uploads
 
 The editor logs in once. Requests do not wait for each other.
 """
@@ -42,12 +44,12 @@ class Browser:
 
     def __init__(self, address: str, site: str = SITE) -> None:
         self._address, self._site = address, site
-        self._cookies: dict[str, str] = {}
+        self.cookies: dict[str, str] = {}
         self._nonce = ""
 
     def ask(self, path: str, body: bytes | None = None, headers: dict[str, str] | None = None) -> bytes:
         connection = http.client.HTTPConnection(self._address, timeout=PATIENCE_S)
-        cookies = "; ".join(f"{name}={value}" for name, value in dict(self._cookies).items())
+        cookies = "; ".join(f"{name}={value}" for name, value in dict(self.cookies).items())
         try:
             connection.request(
                 "POST" if body else "GET", path, body, {"Host": self._site, "Cookie": cookies, **(headers or {})}
@@ -56,7 +58,7 @@ class Browser:
             content = answer.read()
         finally:
             connection.close()
-        self._cookies.update(one.split(";")[0].partition("=")[::2] for one in answer.headers.get_all("Set-Cookie", []))
+        self.cookies.update(one.split(";")[0].partition("=")[::2] for one in answer.headers.get_all("Set-Cookie", []))
         if answer.status >= 400 or (answer.status >= 300 and not body):
             words = " ".join(re.sub(r"(?s)<style.*</style>|<.*?>", " ", content.decode(errors="replace")).split())
             raise RefusedError(f"{answer.status} of {answer.getheader('X-Served-By')}: {words[:160]}")
@@ -157,6 +159,21 @@ def queue(address: str, times: str) -> None:
         print(visitor.count("in=session"), *pool.map(visitor.count, ["in=session&hold=1"] * int(times)))
 
 
+def fill(address: str, times: str) -> None:
+    editor = Browser(address)
+    editor.log_in()
+    uploads = [editor.upload(editor.post(f"number-{number}")) for number in range(int(times))]
+    print(json.dumps({"cookies": editor.cookies, "uploads": uploads}))
+
+
+def again(address: str, printed: str) -> None:
+    editor, known = Browser(address), json.loads(printed)
+    editor.cookies = known["cookies"]
+    editor.ask("/wp-admin/admin-ajax.php?action=rest-nonce")
+    for upload in known["uploads"]:
+        editor.download(upload)
+
+
 if __name__ == "__main__":
-    acts: dict[str, Callable[..., None]] = {"install": install, "use": use, "count": count, "queue": queue}
+    acts: dict[str, Callable[..., None]] = {one.__name__: one for one in (install, use, count, queue, fill, again)}
     acts[sys.argv[1]](*sys.argv[2:])

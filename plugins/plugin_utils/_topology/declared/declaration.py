@@ -10,6 +10,7 @@ from functools import cached_property
 from typing import Any
 
 from ....module_utils._application.model import Application
+from ..._backup.declaration import Declared as DeclaredBackup
 from ..database.declared import DeclaredDatabase
 from ..model import FailoverMail, LvsTimeouts, NotifyFifo, Script, SyncDaemon, TrackFile, TrackProcess, Vip, family
 from ..storage.declared import DeclaredShare
@@ -50,6 +51,7 @@ class Declaration:
     # The scheduled tasks of the cluster and of its applications, and who runs them without a database.
     tasks: list[dict[str, Any]] = field(default_factory=list)
     task_server: str = ""
+    backup: DeclaredBackup | None = None
     # nginx_sites of the first web server, unchecked.
     sites: Any = None
     # By host, where its nginx speaks TLS.

@@ -41,6 +41,7 @@ def all_nodes(
                 monitored=declared.monitored,
                 applications=declared.applications_declared,
                 scheduled=declared.scheduled,
+                backed_up=bool(declared.backup),
             ),
             address=address,
             management_address=declared.management_address(name),

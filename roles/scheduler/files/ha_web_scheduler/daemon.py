@@ -111,7 +111,7 @@ class Scheduler:
         done = max((moment for moment in (row.planned, self._since[key]) if moment < now + _CORRECTION_S), default=0)
         self._since[key] = min(self._since[key], now)
         due = timetable.after(done or now)
-        reason = refusal or fitness.hindrance(self.known, one.application)
+        reason = refusal or fitness.task_hindrance(self.known, one)
         busy = row.running and not one.overlap
         if due and due <= now and not reason and not busy and (planned := self._choose(key, done, now)):
             self._unanswered[key] = planned, time.monotonic()

@@ -14,7 +14,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._application import liv
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace
 
 from . import settings
-from .settings import Settings
+from .settings import Settings, Task
 from .store import Version
 
 # Beside the applications, the subject of which servers compare versions.
@@ -67,6 +67,15 @@ def hindrance(known: Settings, name: str) -> str:
     if name in others["newer"]:
         return f"{known.host} has an older release than {others['newer'][name]}"
     return missing_share(known, application.mounts.values())
+
+
+def task_hindrance(known: Settings, task: Task) -> str:
+    """A backup is left to a server that has all its shares, and the newest releases."""
+    reason = hindrance(known, task.application)
+    if reason or task.backs_up is None:
+        return reason
+    newer = [host for name, host in _others()["newer"].items() if name in known.applications]
+    return f"{known.host} has an older release than {newer[0]}" if newer else missing_share(known, task.backs_up)
 
 
 def missing_share(known: Settings, mount_points: Iterable[str]) -> str:

@@ -31,6 +31,8 @@ class Task:
     missed: str
     servers: str
     user: str
+    # Of a backup, the mount points of its shares.
+    backs_up: list[str] | None = None
 
 
 @dataclass(frozen=True)

@@ -76,7 +76,7 @@ class Run:
         """Return why it may not start."""
         if not self._known.runs_here(self._task):
             return f"only {self._known.server} runs it"
-        if reason := fitness.hindrance(self._known, self._task.application):
+        if reason := fitness.task_hindrance(self._known, self._task):
             return reason
         try:
             row = self._store.rows().get(self._key, Row())

@@ -86,9 +86,7 @@ def test_any_text_gives_a_schedule_or_words(text):
 
 def field(least, most, listed_most=None):
     numbers = st.sets(st.integers(least, listed_most or most), min_size=1, max_size=3)
-    listed = numbers.map(
-        lambda x: (",".join(map(str, x)), x)
-    )
+    listed = numbers.map(lambda x: (",".join(map(str, x)), x))
     stepped = st.integers(1, 5).map(lambda x: (f"*/{x}", set(range(least, most + 1, x))))
     return listed | stepped
 

@@ -82,6 +82,7 @@ export function forgotten(state) {
         sites: state.sites.map((one) => ({ ...site(one), servers: one.servers.map(site) })),
         tasks: state.tasks.map((one) => ({ ...one, state: 'unknown', due: null, last: null })),
         workers: state.workers.map((one) => ({ ...one, state: 'unknown', processes: [] })),
+        backups: null,
         single_points: state.single_points?.filter(({ now }) => !now),
         directors: state.directors.map(director),
         services: state.services.map(service),

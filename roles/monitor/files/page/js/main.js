@@ -4,6 +4,7 @@
 
 import { actions } from './actions.js';
 import * as api from './api.js';
+import { backups } from './backups.js';
 import { fillCharts, redrawCharts } from './charts.js';
 import { directors } from './directors.js';
 import { audit, configuration } from './documents.js';
@@ -41,7 +42,7 @@ const main = document.getElementById('main');
 const overview = () => [
     findings(app), sites(app.state.sites),
     section('cluster', 'Cluster', null, h('div', { class: 'card picture' }, topology(app.state, app.width))),
-    singlePoints(app), services(app), directors(app), web(app), ...tasks(app.state), ...tiers(app),
+    singlePoints(app), services(app), directors(app), web(app), ...tasks(app.state), backups(app.state), ...tiers(app),
 ];
 
 const VIEWS = {

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from . import pool, sites, storage, tasks
+from .backups import backups
 from .configuration import Configuration, Node, Service, Tier
 from .database import UNITS, Database, database
 from .figures import Figures
@@ -86,6 +87,7 @@ def situation(configuration: Configuration, scrapes: Scrapes, now: float) -> Sit
     answer["sites"] = [sites.shown(name, site) for name, site in served.items()]
     schedulers = tasks.servers(configuration, scrapes)
     answer |= {"tasks": tasks.tasks(schedulers), "workers": tasks.workers(schedulers)}
+    answer["backups"] = backups(configuration, scrapes, now)
     return Situation(configuration, scrapes, found, cluster, replicas, served, answer)
 
 

@@ -42,6 +42,11 @@ def test_only_our_users_are_dropped_and_no_database(revoke: bool, expected: list
     assert not [one for one in changes(present(ALL), [], [], revoke) if "DATABASE" in one.statements]
 
 
+def test_the_table_of_routines_is_granted_alone() -> None:
+    [grant] = changes(present(ALL), [], [user(grants={"my_shop": [ALL], "mysql.proc": ["SELECT"]})], True)
+    assert grant.statements == "GRANT SELECT ON mysql.proc TO `shop`@`192.0.2.21`"
+
+
 def test_a_user_made_by_hand_is_not_taken_over() -> None:
     with pytest.raises(GaleraError, match="admin@% was made by hand"):
         changes(present(ALL), [], [user(ALL, name="admin", hosts=["%"])], False)

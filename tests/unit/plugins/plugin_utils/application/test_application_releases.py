@@ -585,6 +585,26 @@ def test_install_runs_once_and_only_before_a_first_release(servers: Servers) -> 
     assert log.read_text() == "ed"
 
 
+@pytest.mark.parametrize("hosts", ["ab", "cd"], ids=["serving", "bare"])
+def test_release_from_a_backup_goes_live_without_source_and_commands(servers: Servers, hosts: str) -> None:
+    first = servers.node("a").serving()
+    archive = shutil.copy(servers.application("a").archive(first), servers.folder)
+    page = servers.read(hosts="a")
+    servers.deploy("new", "later")
+    shutil.rmtree(servers.source)
+    servers.keys |= {"install": "false", "once": "false"}
+    for host in hosts:
+        servers.node(host).adopt(first, archive)
+    made = servers.plan("same", hosts=hosts)
+    for node in map(servers.node, hosts):
+        node.prepare(made, "", leads=False)
+        node.hold(made)
+        node.switch(made, 0)
+        node.finish(made, 0)
+    assert (servers.read(hosts=hosts), made["command"], made["install"]) == (2 * page, "", False)
+    assert not any(one["restored"] for one in servers.seen(hosts).values())
+
+
 def test_secrets_are_equal_everywhere_and_kept(servers: Servers) -> None:
     servers.keys |= {"secrets": ["A", "B"], "files": {".env": "${A} ${B} ${C} "}}
     servers.deploy("same")

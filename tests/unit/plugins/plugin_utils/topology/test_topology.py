@@ -342,6 +342,7 @@ def test_short_form_states_everything() -> None:
         "replicated_storage": {"hosts": {}, "volumes": []},
         "applications": {},
         "scheduler": {"version": "", "server": ""},
+        "backup": {"declared": False, "databases": [], "shares": [], "on_share": False},
         "single_points": {},
         "monitor": {
             "enabled": True,

@@ -27,7 +27,8 @@ MAY_IMPORT = {
     "database": {"database", "declared", "rules", "derived", "model"},
     "clusters": {"declared", "model", "tiers"},
     "scheduler": {"declared", "model"},
-    "build": {"scheduler", "clusters", "declared", "rules", "derived", "model", "storage", "database"},
+    "backup": {"database", "declared", "model"},
+    "build": {"backup", "scheduler", "clusters", "declared", "rules", "derived", "model", "storage", "database"},
 }
 
 

@@ -17,6 +17,7 @@ from playwright.sync_api import Page, expect
 from unit.roles.monitor.page import monitor_states as states
 from unit.roles.monitor.page.looking import Look, go
 from unit.roles.monitor.page.monitor_server import Monitor
+from unit.roles.monitor.service import test_monitor_backups as backups
 from unit.roles.monitor.service import test_monitor_database as database
 from unit.roles.monitor.service import test_monitor_storage as storage
 from unit.roles.monitor.service import test_monitor_tasks as tasks
@@ -149,6 +150,20 @@ def test_replicated_storage_and_the_next_loss(look: Look, monitor: Monitor, tmp_
     expect(page.get_by_role("region", name="The next loss can be one too many").locator("li")).to_have_count(3)
     assert [one for one in contrasts(page) if one[0] < 4.5] == []
     page.screenshot(path=tmp_path / "storage.png", full_page=True)
+
+
+def test_backups(look: Look, monitor: Monitor, tmp_path: Path) -> None:
+    who = {"user": "admin", "role": "operator"}
+    monitor.state = backups.of(tmp_path, "all is well") | who
+    page = look(width=360)
+    section = page.get_by_role("region", name="Backups")
+    expect(section.locator(".badge")).to_have_text([re.compile(r"\d.* ago$")] * 2 + ["ok"])
+    monitor.state = backups.of(tmp_path, "full") | who
+    expect(section.locator(".badge")).to_contain_text(["ago, the last attempt failed", "ago", "full"])
+    expect(page.locator(".findings")).to_contain_text("It is <full>.")
+    assert page.evaluate("document.documentElement.scrollWidth") <= 360
+    assert [one for one in contrasts(page) if one[0] < 4.5] == []
+    page.screenshot(path=tmp_path / "backups.png", full_page=True)
 
 
 def test_an_old_writer_is_forgotten(look: Look, monitor: Monitor, tmp_path: Path) -> None:

@@ -14,6 +14,7 @@ from ha_web_monitor.alerts import exposition
 from ha_web_monitor.configuration import Configuration
 from ha_web_monitor.view import Scrapes
 from unit.roles.monitor.prometheus.test_prometheus import RULES, TESTS, run
+from unit.roles.monitor.service import test_monitor_backups as backups
 from unit.roles.monitor.service import test_monitor_database as database
 from unit.roles.monitor.service import test_monitor_storage as storage
 from unit.roles.monitor.service.cluster import NOW, VIP, configuration, well
@@ -91,6 +92,15 @@ TASK_ALERTS = {
     "one is outdated": [f"TasksOutdated warning {WEB1}"],
     "a worker fails": [f"WorkerDown warning {WEB1} worker=blog:queue"],
 }
+BACKUP_ALERTS = {
+    "all is well": [],
+    "proof overdue": ["BackupProofOverdue warning"],
+    "wrong password": [
+        "BackupRepository warning cause=password",
+        "BackupFailed warning kind=backup",
+        "BackupOverdue critical",
+    ],
+}
 MAIL_ALERTS = {"no relay": [f"MailFailing warning {LVS1}", f"MailFailing warning {LVS2}"]}
 
 
@@ -130,6 +140,12 @@ def test_what_fires_for_tasks(tmp_path: Path, name: str) -> None:
     fires(tmp_path, configuration(tmp_path), {**well(), **SITUATIONS[name][0]}, TASK_ALERTS[name])
 
 
+@pytest.mark.parametrize("name", BACKUP_ALERTS)
+def test_what_fires_for_backups(tmp_path: Path, name: str) -> None:
+    scrapes = {**well(), **database.nodes(web1=backups.FOUND[name][0], web2=backups.FOUND[name][1])}
+    fires(tmp_path, configuration(tmp_path), scrapes, BACKUP_ALERTS[name])
+
+
 def test_what_fires_for_mail(tmp_path: Path) -> None:
     mail = {"to": ["ops@example.org"], "sender": "", "relay": "mail", "port": 25, "url": ""}
     fires(tmp_path, configuration(tmp_path, mail=mail), well(), MAIL_ALERTS["no relay"])
@@ -154,7 +170,7 @@ def fires(tmp_path: Path, cluster: Configuration, scrapes: Scrapes, alerts: list
 
 def test_each_alert_is_seen_to_fire_and_is_in_the_manual() -> None:
     names = set(re.findall(r"alert: (\w+)", RULES.read_text()))
-    tables = (ALERTS, DATABASE_ALERTS, STORAGE_ALERTS, SITE_ALERTS, TASK_ALERTS, MAIL_ALERTS)
+    tables = (ALERTS, DATABASE_ALERTS, STORAGE_ALERTS, SITE_ALERTS, TASK_ALERTS, BACKUP_ALERTS, MAIL_ALERTS)
     here = {f"HaWeb{one.split()[0]}" for table in tables for alerts in table.values() for one in alerts}
     assert names == here | set(re.findall(r'alertname="(\w+)"', TESTS.read_text()))
     assert names == set(re.findall(r"HaWeb\w+", (RULES.parents[3] / "docs/monitor.md").read_text()))

@@ -10,6 +10,7 @@ from typing import Any
 
 from .. import tasks
 from ..view import reach
+from .backups import tells_of
 from .model import Finding, Situation, some
 
 _UNIT = "ha-web-scheduler"
@@ -19,7 +20,8 @@ def find(situation: Situation) -> Iterator[Finding]:
     """Yield all of them."""
     web = [node.name for node in situation.configuration.group("web")]
     for one in situation.state["tasks"]:
-        yield from _task(one, web)
+        if not (one["state"] == "failed" and tells_of(situation, one["name"])):
+            yield from _task(one, web)
     if stalled := [one for one in situation.state["tasks"] if one["state"] == "stalled"]:
         yield Finding(
             "warning",

@@ -1,0 +1,38 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+- name: Validate the variables of roles
+  ansible.builtin.import_playbook: ../check_roles.yml
+- name: Check the hosts, and claim the cluster
+  ansible.builtin.import_playbook: ../preflight.yml
+  vars: {__releases_come_from_backup: true}
+- name: Find former hosts
+  ansible.builtin.import_playbook: ../former_hosts.yml
+- name: Check storage
+  ansible.builtin.import_playbook: ../storage/check.yml
+- name: Check the database
+  ansible.builtin.import_playbook: ../database/check.yml
+- name: Open the firewalls
+  ansible.builtin.import_playbook: ../open.yml
+- name: Deploy storage
+  ansible.builtin.import_playbook: ../storage/deploy.yml
+- name: Deploy the database
+  ansible.builtin.import_playbook: ../database/deploy.yml
+
+- name: Mount shares
+  hosts: web
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Mount shares
+      ansible.builtin.import_role:
+        name: lvs.ha_web.nfs
+      vars:
+        __nfs_unmounts_later: true
+
+- name: Restore databases, shares and applications
+  ansible.builtin.import_playbook: restore.yml
+- name: Deploy the cluster
+  ansible.builtin.import_playbook: ../site.yml
+- name: End the restore
+  ansible.builtin.import_playbook: end.yml

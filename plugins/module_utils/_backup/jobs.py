@@ -1,0 +1,143 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""What the scheduler, an operator and the playbook start. Each returns its last line, or raises BackupError."""
+
+from __future__ import annotations
+
+import fcntl
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+
+from . import proof, repository, status
+from .catalogue import COMPLETE, PROOF, Catalogue, tags
+from .model import PLAYBOOK, BackupError, Settings, count, not_set_up
+from .restic import Restic, opened
+from .save import Saving
+
+# A planned job outwaits the lock of a server that has lost power.
+_PLANNED_PATIENCE_S = 40 * 60
+TURN_POLL_S = 15
+Say = Callable[[str], None]
+
+
+def back_up(settings: Settings, say: Say, planned: str = "") -> str:
+    """Old backups are removed only after a complete new one."""
+    with _job(settings, "backup", planned) as (restic, site):
+        if _done_by_another(restic, site, COMPLETE, planned):
+            return "Another server has made this backup."
+        if settings.read("restoring"):
+            remedy = f"Run {PLAYBOOK} to its end. To give the restore up, remove {settings.path('restoring')}."
+            raise BackupError("A restore has begun and not ended, so nothing is backed up.", remedy)
+        made = Saving(restic, site, say).save(planned=planned)
+        backup = look(restic).choose(made)
+        try:
+            removed = repository.prune(restic, site)
+        except BackupError as error:
+            text = f"The backup {backup.title} was made, but old ones cannot be removed. {error.text}"
+            raise BackupError(text, error.remedy, error.cause) from None
+        look(restic)
+        return f"Made the backup {backup.title}: {backup.contents or 'there is nothing in it'}. {removed}"
+
+
+def prove(settings: Settings, say: Say, planned: str = "") -> str:
+    """The proof is noted in the repository, where all servers see it."""
+    with _job(settings, "proof", planned) as (restic, site):
+        if _done_by_another(restic, site, PROOF, planned):
+            return "Another server has made this proof."
+        found = look(restic)
+        if not (backups := found.of(site, COMPLETE)):
+            return "There is no backup to prove yet."
+        said = proof.prove(restic, found.choose(backups[-1].id), say)
+        noted = tags({"kind": PROOF, "of": backups[-1].id[:8], "planned": planned})
+        restic.run("backup", f"--host={site}", noted, str(settings.path("site")))
+        look(restic)
+        return said
+
+
+def refresh(settings: Settings) -> str:
+    """So that the monitor knows of the last backup also when the server that made it is off."""
+    with _recorded(settings, "repository"), opened(settings) as restic:
+        restic.identity()
+        return (
+            f"The repository has {count(len(look(restic).of(site_of(settings), COMPLETE)), 'backup')} of this cluster."
+        )
+
+
+def prune(settings: Settings) -> str:
+    """It needs no room in the repository but for its lock and a new index."""
+    with opened(settings) as restic:
+        restic.identity()
+        said = repository.prune(restic, site_of(settings), "--max-repack-size=0")
+        look(restic)
+        return said
+
+
+def forget(settings: Settings, site: str) -> str:
+    if site == site_of(settings):
+        raise BackupError(f"{site} is this cluster.", "Its backups are removed by the rules of keep.")
+    with opened(settings) as restic:
+        restic.identity()
+        snapshots = [one.id for one in repository.catalogue(restic).snapshots if one.site == site]
+        if not snapshots:
+            raise BackupError(f"The repository has no site {site}.", "See ha-web-backup list.")
+        repository.remove(restic, snapshots)
+        return f"Removed all backups of {site}."
+
+
+def listing(settings: Settings) -> str:
+    with opened(settings) as restic:
+        restic.identity()
+        return "\n".join(repository.catalogue(restic).listing(settings.read("site")))
+
+
+def look(restic: Restic) -> Catalogue:
+    found = repository.catalogue(restic)
+    status.seen(restic.settings, found)
+    return found
+
+
+def site_of(settings: Settings) -> str:
+    if site := settings.read("site"):
+        return site
+    raise not_set_up()
+
+
+@contextmanager
+def _recorded(settings: Settings, job: str) -> Iterator[None]:
+    try:
+        try:
+            yield
+        except OSError as error:
+            raise BackupError(f"{error.filename or 'A file'}: {error.strerror}.", "Fix that, and try again.") from error
+    except BackupError as error:
+        status.ended(settings, job, error)
+        raise
+    status.ended(settings, job, None)
+
+
+@contextmanager
+def _job(settings: Settings, job: str, planned: str) -> Iterator[tuple[Restic, str]]:
+    """One at a time on a server."""
+    site = site_of(settings)
+    with _recorded(settings, job), open(settings.path("site"), "rb") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        with opened(settings, *([_PLANNED_PATIENCE_S] if planned else [])) as restic:
+            restic.identity()
+            yield restic, site
+
+
+def _done_by_another(restic: Restic, site: str, kind: str, planned: str) -> bool:
+    """Without a database all servers are started. Each waits for its turn, and until nobody works in the repository."""
+    if not planned or restic.settings.wait is None:
+        return False
+    time.sleep(restic.settings.wait)
+    # Between two snapshots a server holds no lock.
+    quiet = 0 if restic.settings.wait else 2
+    while not any(one.tags.get("planned") == planned for one in repository.catalogue(restic).of(site, kind)):
+        if quiet >= 2:
+            return False
+        time.sleep(TURN_POLL_S)
+        restic.once("unlock")
+        quiet = 0 if restic.once("list", "locks", "--no-lock").output.strip() else quiet + 1
+    return True

@@ -1,0 +1,154 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""From what an operator asks for to what is restored where. It overwrites only if told, and changes nothing here."""
+
+from __future__ import annotations
+
+import os
+import posixpath
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from .._application import secret
+from .._application.model import is_below
+from . import database, shares
+from .catalogue import Backup, Catalogue
+from .model import BackupError, count
+from .restic import Restic
+
+_OVERWRITE = "Nothing was restored. To overwrite, add -e restore_overwrite=true"
+
+
+@dataclass(frozen=True)
+class Request:
+    """Without a database and a folder, the whole site."""
+
+    database: str = ""
+    folder: str = ""
+    backup: str = ""
+    into: str = ""
+    overwrite: bool = False
+
+
+@dataclass(frozen=True)
+class Item:
+    """A dump or a folder: ``path`` in a snapshot goes to ``target``."""
+
+    snapshot: str
+    path: str
+    target: str
+    overwrite: bool = False
+
+
+@dataclass
+class Plan:
+    backup: str
+    words: list[str]
+    databases: list[Item] = field(default_factory=list)
+    folders: list[Item] = field(default_factory=list)
+    # By application. For the whole site, also the name that its backups go on under, if any.
+    releases: dict[str, str] = field(default_factory=dict)
+    site: str = ""
+
+    @classmethod
+    def of(cls, values: Mapping[str, Any]) -> Plan:
+        items: dict[str, Any] = {key: [Item(**one) for one in values[key]] for key in ("databases", "folders")}
+        return cls(**{**values, **items})
+
+
+def plan(restic: Restic, found: Catalogue, request: Request) -> Plan:
+    if request.database:
+        backup = found.choose(request.backup, f"database/{request.database}")
+        made = Plan(backup.id, [], databases=[_database(restic, backup, request.database, request)])
+    elif request.folder:
+        share, below = _share_of(restic, found, request.folder)
+        backup = found.choose(request.backup, f"share/{share}")
+        made = Plan(backup.id, [], folders=[_folder(restic, backup, share, below, request)])
+    else:
+        backup = found.choose(request.backup)
+        made = _site(restic, backup, request)
+    made.words[:0] = [f"From the backup {backup.title}, of {backup.site}:", *_words(made)]
+    return made
+
+
+def _words(made: Plan) -> Iterator[str]:
+    for one in made.databases:
+        yield f"  the database {one.target}{', in place of its tables' if one.overwrite else ''}"
+    for one in made.folders:
+        yield f"  the files that {one.target} lacks{', and those that differ' if one.overwrite else ''}"
+    for name, release in made.releases.items():
+        yield f"  the application {name}, with its secrets and the release {release}"
+
+
+def _database(restic: Restic, backup: Backup, name: str, request: Request) -> Item:
+    part, target = f"database/{name}", request.into or name
+    if not backup.size(part):
+        raise BackupError(f"The database {name} is empty in the backup {backup.title}.", "Name another backup.")
+    tables = database.tables(restic, target)
+    if tables and not request.overwrite:
+        other = ", or name an empty one with -e restore_into=NAME" if request.database else ""
+        raise BackupError(f"The database {target} has {count(tables, 'table')}.", f"{_OVERWRITE}{other}.")
+    return Item(backup.parts[part].id, backup.parts[part].path, target, bool(tables))
+
+
+def _share_of(restic: Restic, found: Catalogue, folder: str) -> tuple[str, str]:
+    """A folder is a share's name or mount point, with what lies below; also by way of an application's link."""
+    former = {name: one.parts[f"share/{name}"].path for one in found.backups for name in one.named("share")}
+    mounts = {**former, **restic.settings.shares}
+    for path in (posixpath.normpath(folder), os.path.realpath(os.path.join("/", folder))):
+        for name, mount in mounts.items():
+            for top in (top for top in (name, mount) if is_below(path, top)):
+                return name, path[len(top) :]
+    known = ", ".join(mounts.values()) or "none"
+    raise BackupError(f"{folder} is in no share that is backed up.", f"These are: {known}.")
+
+
+def _folder(restic: Restic, backup: Backup, share: str, below: str, request: Request) -> Item:
+    snapshot, mount = backup.parts[f"share/{share}"], restic.settings.shares.get(share)
+    if below and not any(
+        one["path"] == snapshot.path + below for one in restic.nodes(snapshot.id, snapshot.path + below)
+    ):
+        raise BackupError(f"The backup {backup.title} has no {snapshot.path}{below}.", "Name another path or backup.")
+    if not request.into and not mount:
+        raise BackupError(f"The share {share} is no longer declared.", "Name a folder with -e restore_into=PATH.")
+    target = posixpath.normpath(request.into or f"{mount}{below}")
+    for one in (one for one in restic.settings.shares.values() if is_below(target, one)):
+        shares.device(one)
+    return Item(snapshot.id, snapshot.path + below, target, request.overwrite)
+
+
+def _site(restic: Restic, backup: Backup, request: Request) -> Plan:
+    """With another VIP it is a copy, whose backups must not mix with those of the original."""
+    settings = restic.settings
+    made = Plan(backup.id, [], site=backup.site if backup.tags.get("vip") == settings.vip else "")
+    for name in (one for one in settings.databases if backup.size(f"database/{one}")):
+        made.databases.append(_database(restic, backup, name, request))
+    for name in (one for one in settings.shares if backup.size(f"share/{one}")):
+        folder = _folder(restic, backup, name, "", request)
+        if os.statvfs(folder.target).f_flag & os.ST_RDONLY:
+            made.words.append(
+                f"NOT RESTORED: the share {name}, which is read-only. Use restore_folder and restore_into."
+            )
+        else:
+            made.folders.append(folder)
+    made.releases = {name: one for name, one in backup.releases.items() if name in settings.applications}
+    for name in () if request.overwrite else made.releases:
+        _refuse_another(restic, backup, name)
+    for kind, declared, saved in (
+        ("database", settings.databases, backup.named("database")),
+        ("share", list(settings.shares), backup.named("share")),
+        ("application", list(settings.applications), list(backup.releases)),
+    ):
+        made.words += [f"NOT RESTORED: the {kind} {x}, which the inventory lacks." for x in saved if x not in declared]
+        made.words += [f"NOT RESTORED: the {kind} {x}, which the backup lacks." for x in declared if x not in saved]
+    return made
+
+
+def _refuse_another(restic: Restic, backup: Backup, name: str) -> None:
+    home, live = restic.settings.applications[name], restic.settings.live_release(name)
+    if live not in ("", backup.releases[name]):
+        raise BackupError(f"The application {name} has another release than in the backup: {live}.", f"{_OVERWRITE}.")
+    both = secret.read(home) and any(one["name"] == "secret" for one in restic.nodes(backup.id, home))
+    if both and restic.run("dump", backup.id, f"{home}/secret").output.strip() != secret.read(home):
+        raise BackupError(f"The application {name} has other secrets than in the backup.", f"{_OVERWRITE}.")

@@ -1,0 +1,204 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Runs restic, and says in one line why it fails. Its secrets are in no command line."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import shlex
+import signal
+import subprocess
+import tempfile
+import time
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import IO, Any, NamedTuple, TypeVar
+
+from .._users import User
+from .model import BackupError, Settings
+
+T = TypeVar("T")
+# restic would try for a quarter of an hour.
+OPENS_S = 60
+_LOCK_POLL_S = 10
+_SOME_UNREAD = 3
+_FULL = re.compile(r"(?i)no space left|quota exceeded|insufficient storage|storage ?full|cap exceeded|\(507\)")
+_ABSENT = re.compile(r"(?is)unable to open config file.*(no such file|does not exist|not found|\b404\b)")
+_PREFIX = re.compile(r"(?m)^(.*(returned error, retrying after \S+|\) failed:)|Fatal:( unable to open config file:)?) ")
+_NOISE = re.compile(r"Warning: Permanently added|signal interrupt|github\.com/|\s|$")
+_SSH = ("BatchMode=yes", "IdentitiesOnly=yes", "ConnectTimeout=20", "ServerAliveInterval=15", "LogLevel=ERROR")
+
+
+class Said(NamedTuple):
+    output: str
+    errors: str
+
+
+@contextmanager
+def opened(settings: Settings, patience: float = 60, *, locks: bool = True) -> Iterator[Restic]:
+    """``patience`` is how long a lock is waited for. Without ``locks`` a full or locked repository can be read."""
+    for name in ("cache", "tmp"):
+        settings.path(name).mkdir(0o700, exist_ok=True)
+    # In memory: it holds keys, and must work when the disk is full.
+    with tempfile.TemporaryDirectory(dir="/dev/shm", prefix="ha-web-backup-") as private:
+        yield Restic(settings, Path(private), patience, locks)
+
+
+class Restic:
+    """Each method may raise BackupError."""
+
+    def __init__(self, settings: Settings, private: Path, patience: float, locks: bool) -> None:
+        self.settings, self._private, self._patience = settings, private, patience
+        self.environment = {
+            "PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
+            "HOME": os.path.expanduser("~"),
+            "TZ": "UTC",
+            "TMPDIR": str(settings.path("tmp")),
+            "RESTIC_CACHE_DIR": str(settings.path("cache")),
+            **settings.environment,
+            **{name: self.private_file(name, text) for name, text in settings.environment_files.items()},
+            "RESTIC_REPOSITORY": settings.repository,
+            "RESTIC_PASSWORD": settings.password,
+        }
+        options = {**self._ssh(), **settings.options}
+        self.command = ["restic", *(f"--option={name}={value}" for name, value in options.items())]
+        self.command += [] if locks else ["--no-lock"]
+        if settings.ca_certificate:
+            self.command.append(f"--cacert={self.private_file('ca.pem', settings.ca_certificate)}")
+
+    def private_file(self, name: str, text: str) -> str:
+        """Return the path of a file that is gone when the work is done."""
+        path = self._private / name
+        path.touch(0o600)
+        path.write_text(text, encoding="utf-8")
+        return str(path)
+
+    def _ssh(self) -> dict[str, str]:
+        settings = self.settings
+        if not settings.ssh_key:
+            return {}
+        known, check = str(settings.path("cache/known_hosts")), "accept-new"
+        if settings.ssh_host_key:
+            known, check = self.private_file("known_hosts", f"* {settings.ssh_host_key}\n"), "yes"
+        options = (*_SSH, f"UserKnownHostsFile={known}", f"StrictHostKeyChecking={check}")
+        key = self.private_file("ssh_key", settings.ssh_key)
+        words = ["ssh", "-F", "none", "-i", key, *(f"-o{one}" for one in options), *settings.ssh_server, "-s", "sftp"]
+        return {"sftp.command": shlex.join(words)}
+
+    def identity(self) -> str:
+        """Open the repository, and return its ID."""
+        try:
+            return str(json.loads(self.once("cat", "config", "--no-lock", limit=OPENS_S).output)["id"])
+        except BackupError as error:
+            if error.cause != "other":
+                raise
+            text = error.text.replace("restic fails:", f"The repository {self.settings.shown} cannot be reached:")
+            raise BackupError(text, "Check its server, the network and the login.", "unreachable") from None
+
+    def json(self, *arguments: str) -> Any:
+        return json.loads(self.run(*arguments, "--json").output or "null")
+
+    def nodes(self, snapshot: str, path: str) -> list[dict[str, Any]]:
+        """Return a path and what lies right in it."""
+        lines = self.run("ls", "--json", snapshot, path).output.split("\n")
+        return [node for node in map(json.loads, filter(None, lines)) if "path" in node]
+
+    def run(self, *arguments: str, reader: User | None = None) -> Said:
+        return self.patiently(lambda: self.once(*arguments, reader=reader))
+
+    def patiently(self, work: Callable[[], T]) -> T:
+        """Do it again while the repository is locked. A lock is stale when nobody has renewed it for 30 minutes."""
+        end, tried = time.monotonic() + self._patience, False
+        while True:
+            try:
+                return work()
+            except BackupError as error:
+                if error.cause != "locked" or (tried and time.monotonic() > end):
+                    raise
+            time.sleep(_LOCK_POLL_S if tried else 0)
+            self.once("unlock")
+            tried = True
+
+    def once(
+        self, *arguments: str, reader: User | None = None, feed: IO[bytes] | None = None, limit: float = float("inf")
+    ) -> Said:
+        """A backup that could not read some files succeeds, and names them in its errors."""
+        end = time.monotonic() + limit
+        with tempfile.TemporaryFile(dir=self._private) as output, self._started(arguments, output, feed, reader) as run:
+            process, errors = run
+            while process.poll() is None and time.monotonic() < end and not _FULL.search(errors()):
+                with suppress(subprocess.TimeoutExpired):
+                    process.wait(1)
+            if process.returncode not in ((0, _SOME_UNREAD) if arguments[0] == "backup" else (0,)):
+                raise self._error(errors() or _text(output) or f"no answer within {limit:g} s")
+            return Said(_text(output), errors())
+
+    @contextmanager
+    def dump(self, snapshot: str, path: str) -> Iterator[IO[bytes]]:
+        """Yield a file's content, or a folder as tar. Read it to its end: only then is it known to be whole."""
+        with self._started(("dump", snapshot, path), subprocess.PIPE) as (process, errors):
+            assert process.stdout
+            try:
+                yield process.stdout
+                process.communicate()
+            finally:
+                # If restic has ended, that is why the reader has failed.
+                with suppress(subprocess.TimeoutExpired):
+                    if process.wait(1):
+                        raise self._error(errors())
+
+    @contextmanager
+    def _started(
+        self, arguments: Sequence[str], output: Any, feed: IO[bytes] | None = None, reader: User | None = None
+    ) -> Iterator[tuple[subprocess.Popen[bytes], Callable[[], str]]]:
+        command = ["nice", *(_as_user(reader) if reader else ()), *self.command, *arguments]
+        with tempfile.TemporaryFile(dir=self._private) as errors:
+            given = feed or subprocess.DEVNULL
+            with subprocess.Popen(
+                command, stdin=given, stdout=output, stderr=errors, env=self.environment, cwd="/"
+            ) as process:
+                try:
+                    yield process, lambda: _text(errors)
+                finally:
+                    # At this signal it removes its lock.
+                    process.send_signal(signal.SIGINT)
+                    with suppress(subprocess.TimeoutExpired):
+                        process.wait(20)
+                    process.kill()
+
+    def _error(self, errors: str) -> BackupError:
+        settings = self.settings
+        name = f"The repository {settings.shown}"
+        if "wrong password" in errors:
+            remedy = "Set password in ha_web_backup to one that it has, and run site."
+            return BackupError(f"{name} does not take the password.", remedy, "password")
+        if full := [line for line in errors.splitlines() if _FULL.search(line)]:
+            if all(settings.state in line for line in full):
+                return BackupError(f"The disk of {settings.state} is full.", "Free space on this server.")
+            remedy = "Give it more room. Or lower keep in ha_web_backup, run site, and run ha-web-backup prune."
+            return BackupError(f"{name} is full.", remedy, "full")
+        if _ABSENT.search(errors):
+            return BackupError(f"{name} does not exist.", "Mount its disk, or correct its address.", "absent")
+        if "already locked" in errors:
+            remedy = "Let the other restic end. The lock of one that has died is removed after 30 minutes."
+            return BackupError(f"{name} is locked.", remedy, "locked")
+        errors = _PREFIX.sub("", errors.partition("Is there a repository")[0])
+        lines = list(dict.fromkeys(line for line in errors.splitlines() if not _NOISE.match(line)))
+        words = re.sub(r"://[^/\s]*@", "://", " ".join(dict.fromkeys(lines[:1] + lines[-2:])))
+        for secret in (one for one in (settings.password, *settings.environment.values()) if len(one) > 15):
+            words = words.replace(secret, "...")
+        return BackupError(f"restic fails: {words[:400].rstrip('.')}.", "Fix that, and try again.")
+
+
+def _as_user(user: User) -> list[str]:
+    """With a capability it can use root's files here, and no other process of that user can look into it."""
+    ids = [f"--reuid={user.uid}", f"--regid={user.gid}", "--clear-groups"]
+    return ["setpriv", *ids, "--inh-caps=+dac_override,+fowner", "--ambient-caps=+dac_override,+fowner"]
+
+
+def _text(file: IO[bytes]) -> str:
+    """Without moving the position, at which a process may be writing."""
+    return os.pread(file.fileno(), os.fstat(file.fileno()).st_size, 0).decode(errors="replace")

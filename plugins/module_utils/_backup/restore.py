@@ -1,0 +1,110 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""The steps of a restore on a web server. Each may raise BackupError, ReleaseError or OSError."""
+
+from __future__ import annotations
+
+import gzip
+import os
+import shutil
+import tempfile
+from collections.abc import Iterable
+from contextlib import nullcontext
+from dataclasses import replace as with_changes
+from pathlib import Path, PurePosixPath
+
+from .._application import maintenance, page_cache
+from .._application.disk import run
+from .._application.model import Application, is_below
+from .._application.node import Node
+from .._atomic_write import replace
+from .._users import acting_as
+from . import shares
+from .catalogue import BEFORE_RESTORE
+from .files import Writer, members
+from .model import BackupError, Settings, count, new_site
+from .plan import Item, Plan
+from .restic import Restic, opened
+from .save import Saving
+
+
+def save_first(settings: Settings, made: Plan) -> str:
+    """Back up what is about to be overwritten, and return how to get it back."""
+    targets = [one.target for one in made.folders]
+    overwritten = with_changes(
+        settings,
+        databases=[one.target for one in made.databases if one.overwrite],
+        shares={name: mount for name, mount in settings.shares.items() if any(is_below(x, mount) for x in targets)},
+        applications={name: settings.applications[name] for name in made.releases},
+    )
+    if not (overwritten.databases or overwritten.shares or overwritten.applications):
+        return ""
+    if not settings.read("site"):
+        replace(str(settings.path("site")), new_site())
+    try:
+        with opened(overwritten) as restic:
+            saved = Saving(restic, settings.read("site"), lambda _line: None).save(BEFORE_RESTORE)
+    except BackupError as error:
+        text = f"What would be overwritten cannot be backed up first, so nothing was restored. {error.text}"
+        raise BackupError(text, f"{error.remedy} Or add -e restore_backup_first=false.") from None
+    return f"What is overwritten is in the backup {saved}."
+
+
+def begin(settings: Settings, applications: Iterable[Application], page: str, now: int) -> None:
+    """Keep backups and visitors away from a database that is half there: WordPress would offer them its installer."""
+    replace(str(settings.path("restoring")), str(now))
+    for one in applications:
+        if (release := Node(one).serving()) and not maintenance.read(one)["page"]:
+            page_cache.clear(one, release)
+            maintenance.switch(one, page, now)
+
+
+def end(settings: Settings, applications: Iterable[Application], page: str, now: int) -> None:
+    """A maintenance with another page is the operator's, and goes on."""
+    for one in applications:
+        if release := Node(one).serving():
+            page_cache.clear(one, release)
+            if maintenance.read(one)["page"] == page:
+                maintenance.switch(one, "", now)
+    settings.path("restoring").unlink(missing_ok=True)
+
+
+def dump(restic: Restic, item: Item, file: str) -> None:
+    with restic.dump(item.snapshot, item.path) as stream, gzip.open(file, "wb", compresslevel=1) as packed:
+        shutil.copyfileobj(stream, packed)
+
+
+def folder(restic: Restic, item: Item) -> tuple[bool, str]:
+    """Return whether anything was written, and what."""
+    mount = next((one for one in restic.settings.shares.values() if is_below(item.target, one)), "")
+    device, user = (shares.device(mount), shares.user_of(mount)) if mount else (0, None)
+    source, target = PurePosixPath(item.path), PurePosixPath(item.target).relative_to(mount or "/")
+    # restic gives a single file without its owner and mode.
+    is_folder = restic.nodes(item.snapshot, item.path)[0]["type"] == "dir"
+    if not is_folder and os.path.isdir(item.target) and PurePosixPath(item.target).name != source.name:
+        target /= source.name
+    writer = Writer(mount or "/", item.overwrite, device)
+    dumped = restic.dump(item.snapshot, str(source if is_folder else source.parent))
+    with dumped as stream, acting_as(user) if user else nullcontext():
+        for member, content in members(stream):
+            if (path := PurePosixPath("/", member.name)).is_relative_to(source):
+                writer.write(target / path.relative_to(source), member, content)
+    run(["sync", "--file-system", mount or item.target])
+    counted = ", ".join(f"{count(number, 'file')} {what}" for what, number in writer.counts.items() if number)
+    return writer.changed, f"{item.target}: {counted or 'no files'}."
+
+
+def applications(restic: Restic, made: Plan, declared: Iterable[Application]) -> None:
+    """Put back releases, secrets and what else servers generate. The next run of site takes them from there."""
+    settings = restic.settings
+    with tempfile.TemporaryDirectory(dir=settings.path("tmp")) as root:
+        restic.run("restore", made.backup, f"--target={root}")
+        for one in (one for one in declared if one.name in made.releases):
+            saved, release = Path(f"{root}{one.home}"), made.releases[one.name]
+            Node(one).adopt(release, f"{root}{one.archive(release)}")
+            if (saved / "secret").exists():
+                replace(f"{one.home}/secret", (saved / "secret").read_text(encoding="utf-8"), 0o600)
+        for path in (one for one in settings.generated if os.path.isdir(root + one) and not os.path.exists(one)):
+            shutil.move(root + path, path)
+    if made.site:
+        replace(str(settings.path("site")), made.site)

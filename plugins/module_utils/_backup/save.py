@@ -1,0 +1,99 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Makes one backup."""
+
+from __future__ import annotations
+
+import os
+import re
+import secrets
+import time
+from collections.abc import Callable
+from functools import partial
+
+from . import database, shares
+from .catalogue import COMPLETE, PARTIAL, tags, words
+from .model import BackupError
+from .restic import Restic
+
+# A dump ends when the writer moves, or a table is altered.
+ATTEMPTS, PAUSE_S = 3, 10
+# The site goes on, and deletes files meanwhile.
+_VANISHED = re.compile(r"no such file or directory|stale (NFS )?file handle")
+_OF_ONE_PART = ("database", "share")
+
+
+class Saving:
+    """Of the databases, shares and applications in the settings. One that fails keeps no other out of the backup."""
+
+    def __init__(self, restic: Restic, site: str, say: Callable[[str], None]) -> None:
+        self._restic, self._settings, self._site, self._say = restic, restic.settings, site, say
+        self._run = secrets.token_hex(8)
+        self._saved: dict[str, object] = {}
+
+    def save(self, kind: str = COMPLETE, planned: str = "") -> str:
+        """Return the backup's ID."""
+        settings, failures = self._settings, []
+        releases = {name: settings.live_release(name) for name in settings.applications}
+        work = {f"database/{name}": partial(self._database, name) for name in settings.databases}
+        work |= {f"share/{name}": partial(self._share, mount) for name, mount in settings.shares.items()}
+        for part, saves in work.items():
+            self._say(f"Backing up the {words(part)}")
+            try:
+                saves(part)
+            except BackupError as error:
+                if error.cause not in _OF_ONE_PART:
+                    raise
+                failures.append(error)
+        paths = [str(settings.path("site")), *filter(os.path.exists, settings.generated)]
+        for name, release in releases.items():
+            home = settings.applications[name]
+            archive = f"{home}/releases/{release}.tar.gz"
+            if release == settings.live_release(name) and os.path.exists(archive):
+                paths += [archive, *filter(os.path.exists, [f"{home}/secret"])]
+                self._saved[f"application/{name}"] = release
+            elif kind == COMPLETE:
+                why = "got a new release meanwhile" if release != settings.live_release(name) else "has no release here"
+                failures.append(BackupError(f"The application {name} {why}.", "Run site, and back up again."))
+        named = {"kind": PARTIAL if failures else kind, "vip": settings.vip, "planned": planned, **self._saved}
+        said = self._restic.run(*self._backup(named), *paths).output if self._saved or not failures else ""
+        if failures:
+            rest = " The rest was backed up." if self._saved else ""
+            raise BackupError(f"{failures[0].text}{rest}", failures[0].remedy, failures[0].cause)
+        return str(re.findall(r"snapshot (\w+) saved", said)[-1])
+
+    def _backup(self, named: dict[str, object]) -> list[str]:
+        return ["backup", f"--host={self._site}", tags({"run": self._run, **named})]
+
+    def _database(self, name: str, part: str) -> None:
+        def attempt() -> int:
+            tables = database.tables(self._restic, name)
+            if tables is None:
+                raise BackupError(f"The database {name} does not exist.", "Restore it, or run site.", "database")
+            with database.dump(self._restic, name) as dump:
+                self._restic.once(*self._backup({"part": part}), "--stdin", f"--stdin-filename={name}.sql", feed=dump)
+            return tables
+
+        for left in reversed(range(ATTEMPTS)):
+            try:
+                self._saved[part] = self._restic.patiently(attempt)
+                return
+            except BackupError as error:
+                if error.cause != "database" or not left:
+                    raise
+            time.sleep(PAUSE_S)
+
+    def _share(self, mount: str, part: str) -> None:
+        device = shares.device(mount)
+        excluded = [f"--exclude={one}" for one in self._settings.exclude]
+        said = self._restic.run(*self._backup({"part": part}), *excluded, mount, reader=shares.user_of(mount))
+        if shares.device(mount) != device:
+            raise BackupError(f"The share {mount} was mounted anew meanwhile.", "Back up again.", "share")
+        self._saved[part] = int(re.findall(r"processed (\d+) files", said.output)[-1])
+        unread = [x for x in said.errors.splitlines() if x.startswith("error:") and not _VANISHED.search(x)]
+        if unread:
+            text = f"Not all of the share {mount} can be read: {unread[0].removeprefix('error: ')[:300]}."
+            remedy = (
+                "Fix that, or exclude the file. Where root is squashed, the share's owner must be able to read all."
+            )
+            raise BackupError(text, remedy, "share")

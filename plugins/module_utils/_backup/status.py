@@ -1,0 +1,103 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""What the monitor is told: what this server has last seen in the repository, and what has failed here."""
+
+from __future__ import annotations
+
+import calendar
+import fcntl
+import json
+import os
+import re
+import subprocess
+import time
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
+from typing import Any
+
+from .._atomic_write import replace
+from .catalogue import COMPLETE, PROOF, Catalogue
+from .model import BackupError, Settings
+
+_ESCAPED = str.maketrans({"\\": "\\\\", '"': '\\"'})
+
+
+def seen(settings: Settings, found: Catalogue) -> None:
+    backups, proofs = (found.of(settings.read("site"), kind) for kind in (COMPLETE, PROOF))
+    with _status(settings) as status:
+        status["failures"].pop("repository", None)
+        status["last"] = {job: made[-1].time for job, made in (("backup", backups), ("proof", proofs)) if made}
+        status["first"], status["kept"] = backups[0].time if backups else 0, len(backups)
+
+
+def ended(settings: Settings, job: str, error: BackupError | None) -> None:
+    """``job`` is backup, proof, or repository for a look into it."""
+    with _status(settings) as status:
+        status["failures"].pop(job, None)
+        if error:
+            said = {"cause": error.cause, "text": error.text, "remedy": error.remedy}
+            status["failures"][job] = {"at": int(time.time()), **said}
+
+
+def problems(settings: Settings) -> Iterator[tuple[str, str]]:
+    """Yield what the monitor would say, with remedies, for the audit."""
+    if status := json.loads(settings.read("status") or "{}"):
+        for job, one in status["failures"].items():
+            if one["at"] >= status["last"].get(job, 0):
+                yield one["text"].rstrip("."), one["remedy"]
+        for job in (job for job, at in _due(settings, status).items() if at < time.time()):
+            yield f"the next {job} is overdue", "Look at the journal of the scheduled task on the web servers."
+
+
+@contextmanager
+def _status(settings: Settings) -> Iterator[dict[str, Any]]:
+    """A disk that takes nothing must not hide the error that is being reported."""
+    folder = os.open(settings.state, os.O_RDONLY)
+    try:
+        fcntl.flock(folder, fcntl.LOCK_EX)
+        status = json.loads(settings.read("status") or "{}")
+        if status.get("of") != [settings.fingerprint, settings.read("site")]:
+            status = {"of": [settings.fingerprint, settings.read("site")], "since": int(time.time())}
+            status |= {"last": {}, "first": 0, "kept": 0, "failures": {}}
+        yield status
+        with suppress(OSError):
+            replace(str(settings.path("status")), json.dumps(status), 0o600)
+        # The folder is missing where the cluster has no monitor.
+        with suppress(OSError):
+            replace(settings.figures, "".join(_figures(settings, status)), durable=False)
+    finally:
+        os.close(folder)
+
+
+def _figures(settings: Settings, status: Mapping[str, Any]) -> Iterator[str]:
+    failures = [({"kind": job, **one}, one["at"]) for job, one in status["failures"].items()]
+    for name, meaning, samples in (
+        ("kept", "Complete backups of this cluster in the repository.", [({}, status["kept"])]),
+        ("success_timestamp_seconds", "When the last backup or proof was made.", _by_kind(status["last"])),
+        ("due_timestamp_seconds", "When the next one must have ended.", _by_kind(_due(settings, status))),
+        ("failure_timestamp_seconds", "When the last attempt on this server failed, if it did.", failures),
+    ):
+        yield f"# HELP ha_web_backup_{name} {meaning}\n# TYPE ha_web_backup_{name} gauge\n"
+        for labels, value in samples:
+            pairs = ",".join(f'{key}="{one.translate(_ESCAPED)}"' for key, one in labels.items() if key != "at")
+            yield f"ha_web_backup_{name}{pairs and f'{{{pairs}}}'} {value}\n"
+
+
+def _due(settings: Settings, status: Mapping[str, Any]) -> dict[str, int]:
+    """There is nothing to prove before the first backup."""
+    since = {"backup": status["since"], "proof": status["first"], **status["last"]}
+    planned = {job: _next(settings.calendars[job], at) for job, at in since.items() if at}
+    return {job: at + settings.timeout for job, at in planned.items() if at}
+
+
+def _by_kind(times: Mapping[str, int]) -> list[tuple[dict[str, Any], Any]]:
+    return [({"kind": job}, at) for job, at in times.items()]
+
+
+def _next(calendars: Sequence[str], after: int) -> int:
+    """Return the first planned time after another; 0 if there is none."""
+    command = ["systemd-analyze", "calendar", f"--base-time=@{after}", "--", *calendars]
+    environment = {**os.environ, "TZ": "UTC", "LC_ALL": "C"}
+    said = subprocess.run(command, capture_output=True, text=True, env=environment, check=False).stdout
+    times = re.findall(r"Next elapse: \w+ (\S+ \S+)", said)
+    return min((calendar.timegm(time.strptime(one, "%Y-%m-%d %H:%M:%S")) for one in times), default=0)

@@ -1,0 +1,77 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""The role's one call. The topology has checked ha_web_backup."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import asdict, replace
+from typing import Any
+
+from ...module_utils._backup import model
+from ...module_utils._galera.layout import BACKUP_USER
+from .._fields import Problems
+from .._mariadb.accounts import derived_password
+from .._php.pools import SHARED_SESSIONS
+from .._role import Role
+from . import declaration
+
+_ACME = "/var/lib/ha-web-acme"
+# Without a database, how long each web server lets the one before it go first.
+_TURN_S = 30
+
+
+def configure(role: Role) -> dict[str, Any]:
+    """``settings`` is JSON for the program on the node, and holds secrets."""
+    declared = declaration.read(Problems(), role.variable(declaration.VARIABLE))
+    if not declared:
+        return {"errors": f"{declaration.VARIABLE} is not set for {role.host}. Set it for all web servers."}
+    topology, given = role.topology, declared.settings
+    vip, secret = topology["database"]["vip"], role.variable("__mariadb_secrets", {}).get("secret", "")
+    login = {"host": vip, "user": BACKUP_USER, "password": derived_password(secret, BACKUP_USER)}
+    sessions = role.variable("php_sessions") if role.defines("php_sessions") else None
+    settings = replace(
+        given,
+        wait=None if vip else _TURN_S * list(topology["groups"]["web"]).index(role.host),
+        vip=min((one for router in topology["virtual_routers"] for one in router["vips"]), default=""),
+        # The members' certificate is their own authority.
+        login={**login, "ssl": "1", "ssl-verify-server-cert": "0"} if vip else {},
+        databases=list(topology["backup"]["databases"]),
+        shares=_shares(role),
+        applications={one.name: one.home for one in role.applications},
+        generated=[_ACME] if "acme" in role.node["roles"] else [],
+        exclude=[(sessions or {}).get("path", SHARED_SESSIONS), ".nfs????????????????*", *given.exclude],
+    )
+    packages = {
+        "python3": True,
+        "restic": True,
+        "ca-certificates": not declared.folder,
+        "openssh-client": given.ssh_key,
+        "rclone": given.repository.startswith("rclone:"),
+        "mariadb-client": settings.databases,
+        "mariadb-server-core": settings.databases,
+    }
+    return {
+        "errors": "",
+        "settings": json.dumps(asdict(settings), indent=1),
+        "packages": [name for name, needed in packages.items() if needed],
+        "repository": given.shown,
+        "fingerprint": given.fingerprint,
+        "new_site": model.new_site(),
+        "secrets": [key for key in ("password", "ssh_key", "environment", "environment_files") if getattr(given, key)],
+    }
+
+
+def scheduled_tasks(role: Role) -> list[dict[str, Any]]:
+    """Without the database no server would stand in for another, so all are started, and agree by the repository."""
+    declared = declaration.read(Problems(), role.variable(declaration.VARIABLE))
+    if not declared:
+        return []
+    servers = "one" if role.topology["database"]["vip"] else "all"
+    backup = {**declared.tasks["backup"], "backs_up": list(_shares(role).values())}
+    return [{**task, "servers": servers} for task in (backup, declared.tasks["proof"])]
+
+
+def _shares(role: Role) -> dict[str, str]:
+    chosen = role.topology["backup"]["shares"]
+    return {one["name"]: one["mount"] for one in role.topology["shares"] if one["name"] in chosen}

@@ -1,0 +1,17 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+- name: Check that the server has the settings of backups
+  ansible.builtin.assert:
+    that: not __backup_config.errors
+    fail_msg: "{{ __backup_config.errors }}"
+    quiet: true
+
+- name: Prepare package installation
+  ansible.builtin.include_role:
+    name: lvs.ha_web.packages
+
+- name: Install restic
+  lvs.ha_web.ensure:
+    role: "{{ __backup_role }}"
+    steps: "{{ __backup_steps.install + __backup_steps.program }}"

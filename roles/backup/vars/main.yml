@@ -1,0 +1,89 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+__backup_steps:
+  # All that reading the repository needs.
+  install:
+    - apt: {name: "{{ __backup_config.packages }}"}
+    - group: {name: ha-web-backup}
+    - user: {name: ha-web-backup, group: ha-web-backup}
+    - file: {path: "{{ __backup_settings | dirname }}", state: directory, mode: "0700"}
+    - file: {path: "{{ __backup_state }}", state: directory, group: ha-web-backup, mode: "0710"}
+  program:
+    - file: {path: "{{ __backup_programs }}", state: directory}
+      purge: "**"
+    - file: {path: "{{ __backup_shared }}/{item}", state: directory}
+      each: [_backup, _galera]
+    - copy: {src: "{{ role_path }}/../../plugins/module_utils/{item}", dest: "{{ __backup_shared }}/{item}"}
+      each: "{{ __backup_modules }}"
+    - template: {src: ha-web-backup.j2, dest: "{{ __backup_command }}", mode: "0755"}
+  run:
+    - copy: {content: "{{ __backup_site }}", dest: "{{ __backup_state }}/site"}
+    - template: {src: settings.json.j2, dest: "{{ __backup_settings }}", mode: "0600"}
+      secret: true
+    - template: {src: "{item}.j2", dest: "/etc/systemd/system/{item}"}
+      each: [ha-web-backup-refresh.service, ha-web-backup-refresh.timer]
+      restarts: ha-web-backup-refresh.timer
+    - systemd_service: {name: ha-web-backup-refresh.timer, state: started, enabled: true}
+# Never the repository.
+__backup_role:
+  name: backup
+  owns:
+    - "{{ __backup_programs }}"
+    - "{{ __backup_settings | dirname }}"
+    - "{{ __backup_state }}"
+    - /var/lib/prometheus/node-exporter/ha_web_backup.prom
+
+__backup_config: "{{ lookup('lvs.ha_web.role', 'backup') }}"
+__backup_settings: /etc/ha-web-backup/settings.json
+__backup_state: /var/lib/ha-web-backup
+__backup_command: /usr/local/sbin/ha-web-backup
+__backup_programs: /usr/lib/ha-web-backup
+__backup_shared: "{{ __backup_programs }}/ansible_collections/lvs/ha_web/plugins/module_utils"
+# Of the collection, under their full names.
+__backup_modules:
+  - _atomic_write.py
+  - _users.py
+  - _galera/dump.py
+  - _galera/layout.py
+  - _galera/sql.py
+  - _backup/catalogue.py
+  - _backup/database.py
+  - _backup/files.py
+  - _backup/jobs.py
+  - _backup/model.py
+  - _backup/program.py
+  - _backup/proof.py
+  - _backup/repository.py
+  - _backup/restic.py
+  - _backup/save.py
+  - _backup/shares.py
+  - _backup/status.py
+
+# The cluster's web servers that are still in this run, and the one that acts for all.
+__backup_hosts: "{{ ha_web_topology.groups.web | select('in', ansible_play_hosts) }}"
+__backup_leads: "{{ inventory_hostname == __backup_hosts | first }}"
+__backup_leader: "{{ hostvars[__backup_hosts | first] }}"
+__backup_answers: "{{ (__backup_hosts | map('extract', hostvars, '__backup_seen')
+  + __backup_leader['__backup_others'].results | default([])) | selectattr('site', 'defined') }}"
+
+__backup_keep_outside: |-
+  KEEP OUTSIDE THE CLUSTER, or nothing can be restored: the inventory, its vault and the vault's password.
+  Above all these of ha_web_backup: {{ (['repository'] + __backup_config.secrets) | join(', ') }}.
+
+# Of a restore.
+__backup_request:
+  database: "{{ restore_database | default('') | string }}"
+  folder: "{{ restore_folder | default('') | string }}"
+  backup: "{{ restore_from | default('') | string }}"
+  into: "{{ restore_into | default('') | string }}"
+  overwrite: "{{ restore_overwrite | default(false) | bool }}"
+__backup_page: "{{ lookup('ansible.builtin.template', role_path ~ '/../../playbooks/templates/maintenance.html.j2',
+  template_vars={'message': 'This site is being restored. Please try again later.'}) }}"
+__backup_applications: "{{ lookup('lvs.ha_web.role', 'application').chosen | from_json }}"
+# Those that visitors must not see meanwhile.
+__backup_paused: "{{ __backup_applications | dict2items
+  | selectattr('key', 'in', __backup_plan.releases | list + __backup_applications.values()
+  | selectattr('database', 'in', __backup_plan.databases | map(attribute='target')) | map(attribute='name'))
+  | items2dict | to_json }}"
+__backup_pauses: "{{ restore_folder is not defined }}"
