@@ -40,6 +40,7 @@ TOOLS: dict[str, tuple[str, ...]] = {
         *(f"roles/exporter/files/{name}.py" for name in ("disks", "ipvs", "notify", "states", "textfile", "units")),
     ),
     "mypy scheduler": ("mypy", "-p", "ha_web_scheduler"),
+    "mypy acme": ("mypy", "--explicit-package-bases", "-p", "ha_web_acme"),
     "mypy glusterfs": ("mypy", "roles/glusterfs/files/watch.py", "roles/handover/files/shutdown.py"),
     "mypy mariadb": ("mypy", *map(str, sorted(REPO.glob("roles/mariadb/files/*.py")))),
     "mypy tools": (
@@ -59,7 +60,7 @@ def tool(command: tuple[str, ...]) -> str:
     if command[0] == "mypy":
         folders = (
             "roles/monitor/files/service",
-            *(f"roles/{one}/files" for one in ("exporter", "mariadb", "scheduler")),
+            *(f"roles/{one}/files" for one in ("acme", "exporter", "mariadb", "scheduler")),
         )
         environment["MYPYPATH"] = ":".join(str(REPO / one) for one in (".collections", "tests", *folders))
     done = subprocess.run(command, cwd=REPO, env=environment, capture_output=True, text=True, check=False)

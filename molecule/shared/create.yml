@@ -60,6 +60,14 @@
         timeout 60 sh -c 'until systemctl is-system-running --wait | grep -q -E "running|degraded"; do sleep 0.2; done'
       changed_when: false
 
+    # It comes first in the PATH, and every order begins with a call of uacme. The lab's CA runs in its client.
+    - name: Refuse every CA but the lab's
+      ansible.builtin.raw: >-
+        printf '%s\n' '#!/bin/sh'
+        'for one; do case $one in --acme-url=https://10.*.50:1400?/dir) exec /usr/bin/uacme "$@"; esac; done'
+        'echo "the lab has no CA but its own"; exit 2' >/usr/local/bin/uacme && chmod 0755 /usr/local/bin/uacme
+      changed_when: false
+
     - name: Reach Debian's archive through the engine's package cache
       ansible.builtin.raw: >-
         echo 'Acquire::http::Proxy "{{ lab_apt_proxy }}";' > /etc/apt/apt.conf.d/00lab-proxy

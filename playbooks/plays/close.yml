@@ -16,6 +16,14 @@
       tags: [nginx]
       when: __nginx_transition_pending | default(false)
 
+    - name: Remove certificates by ACME that are no longer declared
+      ansible.builtin.include_role:
+        name: lvs.ha_web.acme
+        tasks_from: uninstall
+        apply: {tags: [nginx]}
+      tags: [nginx]
+      when: "'ha_web_former_acme' in group_names and __acme_config is not defined"
+
     - name: Remove applications' obsolete files and links
       ansible.builtin.import_role:
         name: lvs.ha_web.application
@@ -87,6 +95,14 @@
         key: net.ipv4.tcp_keepalive
         file: /etc/sysctl.d/60-ha-web-database.conf
       tags: [php]
+
+    - name: Stop ordering certificates
+      ansible.builtin.include_role:
+        name: lvs.ha_web.acme
+        tasks_from: retire
+        apply: {tags: [nginx]}
+      tags: [nginx]
+      when: "'ha_web_former_acme' in group_names"
 
     - name: Remove monitoring
       ansible.builtin.include_role:

@@ -4,12 +4,12 @@
 - name: Find the former hosts of optional tiers and roles
   hosts: "{{ groups | lvs.ha_web.cluster_groups(retired=true) }}"
   gather_facts: false
-  tags: [mariadb, glusterfs, nfs, scheduler, application, backup]
+  tags: [mariadb, glusterfs, nfs, scheduler, application, backup, nginx]
   tasks:
     - name: Look for files of optional tiers and roles
       ansible.builtin.find:
         paths: [/etc, /etc/sysctl.d]
-        patterns: [ha-web-database, ha-web-garbd, ha-web-glusterfs, ha-web-scheduler, ha-web-backup,
+        patterns: [ha-web-database, ha-web-garbd, ha-web-glusterfs, ha-web-scheduler, ha-web-backup, ha-web-acme,
                    60-ha-web-database.conf]
         file_type: any
       register: ha_web_traces
@@ -25,6 +25,7 @@
           - {tier: database, path: /etc/ha-web-database}
           - {tier: arbitrator, path: /etc/ha-web-garbd}
           - {tier: replicated_storage, path: /etc/ha-web-glusterfs}
+          - {tier: acme, path: /etc/ha-web-acme}
           - {tier: scheduler, path: /etc/ha-web-scheduler}
           - {tier: backup, path: /etc/ha-web-backup}
       changed_when: false

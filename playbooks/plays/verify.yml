@@ -71,11 +71,19 @@
           | unique(attribute='cluster') if ha_web_topology.cluster else [ha_web_topology] }}"
       when: not ansible_check_mode and 'uninstall' not in ansible_run_tags
 
-- name: Verify the applications
+- name: Order certificates, and verify the applications
   hosts: "{{ ['web'] | select('in', groups) }}"
   gather_facts: false
   tags: &serving [application, keepalived, nginx, apache, php, eaccelerator, nfs, mariadb]
   tasks:
+    # Only now does the CA reach the sites.
+    - name: Order certificates by ACME
+      ansible.builtin.include_role:
+        name: lvs.ha_web.acme
+        tasks_from: order
+        apply: {tags: [nginx]}
+      when: __acme_config is defined and not ansible_check_mode and 'uninstall' not in ansible_run_tags
+
     - name: Check that each application answers
       ansible.builtin.include_role:
         name: lvs.ha_web.application

@@ -20,3 +20,5 @@
   ansible.builtin.include_role:
     name: lvs.ha_web.nginx
     apply: {tags: [nginx]}
+  vars:
+    __nginx_in_transition: false

@@ -32,8 +32,9 @@ RETURN:
           C(listeners), C(exports), C(mounts), C(nat_replies) (C(address), C(protocol), C(port), C(gateway)) and
           C(tunnel_ends) (C(type), C(outer), C(inner), C(port), C(overhead), C(vips)). C(openings) is what it must
           accept, with C(purpose) (C(vrrp), C(bfd), C(sync), C(service), C(reply), C(check), C(tunnel), C(storage),
-          C(cache), C(monitor), C(page)), C(items), C(family), C(protocol), C(ports), C(sources), C(destinations) and
-          C(interface); an empty list means any. C(unstated) is what must be open too and cannot be derived.
+          C(cache), C(certificate), C(monitor), C(page)), C(items), C(family), C(protocol), C(ports), C(sources),
+          C(destinations) and C(interface); an empty list means any. C(unstated) is what must be open too and cannot be
+          derived.
         type: dict
       virtual_routers:
         description: The VRRP instances, the directors' first, with C(name), C(own_hosts), C(vrid), C(advert_int_s),

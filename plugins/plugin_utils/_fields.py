@@ -287,6 +287,10 @@ def whole(value: Any) -> int | None:
     return value if isinstance(value, int) and not isinstance(value, bool) else None
 
 
+def is_acme(tls: Any) -> bool:
+    return isinstance(tls, str) and tls.strip().lower() == "acme"
+
+
 def quote(value: Any) -> str:
     """A value for a message. What is in the wrong place may hold secrets, so lists and mappings show their shape."""
     if isinstance(value, Mapping):

@@ -74,6 +74,8 @@ class Application:
     # Seconds for which PHP trusts a compiled script; 0 leaves that to the server.
     revalidate: int = 0
     url: str = ""
+    # Whether its site has certificates by ACME.
+    acme: bool = False
     private: list[str] = field(default_factory=list)
     htaccess: list[str] = field(default_factory=list)
     access: list[dict[str, Any]] = field(default_factory=list, repr=False)

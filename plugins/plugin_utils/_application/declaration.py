@@ -13,7 +13,7 @@ from typing import Any
 from ...module_utils._application.model import GATES, HOMES, SHARED_FILES, Application, is_below
 from .._apache import access
 from .._apache.hosts import SERVER_NAME
-from .._fields import Entry, Problems, entries, quote, quote_name
+from .._fields import Entry, Problems, entries, is_acme, quote, quote_name
 from .._mariadb.accounts import usable
 from .._scheduler.declaration import tasks, workers
 from . import kinds, settings
@@ -21,7 +21,7 @@ from . import kinds, settings
 VARIABLE = "ha_web_applications"
 KEYS = (
     *("name", "kind", "source", "ref", "server_names", "public", "front_controller", "shared", "local", "files"),
-    *("once", "once_back", "once_timeout", "hold", "warm", "keep", "sessions", "database"),
+    *("once", "once_back", "once_timeout", "hold", "warm", "keep", "tls", "sessions", "database"),
     *("writable", "shared_files", "links", "each", "install", "administrator", "title", "url", "settings", "secrets"),
     *("private", "access", "htaccess", "extensions", "upload_size", "cache", "login_cookies", "uncached", "revalidate"),
     *("tasks", "workers"),
@@ -107,6 +107,7 @@ def _application(name: str, entry: Entry) -> Application:
         installer=entry.match("installer", _PATH, "the path of a URL", "Write /install.php."),
         not_undone=str(entry.get("not_undone", "")),
         url=entry.match("url", _URL, "the address of a site", "Write https://www.example.org.").lower().rstrip("/"),
+        acme=_acme(entry),
         private=_urls(entry, "private"),
         htaccess=_urls(entry, "htaccess"),
         access=access.read(entry),
@@ -184,6 +185,13 @@ def _urls(entry: Entry, key: str) -> list[str]:
 def _size(entry: Entry) -> str:
     found = _SIZE.fullmatch(entry.match("upload_size", _SIZE, "a size", "Write 512k, 64m or 1g."))
     return f"{found[1]}{found[2].lower()}" if found else ""
+
+
+def _acme(entry: Entry) -> bool:
+    if not kinds.is_off(entry.get("tls")) and not is_acme(entry.get("tls")):
+        remedy = "Write tls: acme. A certificate of your own, and other settings, go into its entry of nginx_sites."
+        entry.problem("tls is not acme.", remedy)
+    return is_acme(entry.get("tls"))
 
 
 def _cache(entry: Entry) -> str:

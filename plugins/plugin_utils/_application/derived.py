@@ -66,6 +66,7 @@ def sites(value: Any, applications: Applications, size_declared: bool = False) -
             "server_names": one.server_names,
             "root": one.document_root,
             "body_size": _upload_size(one, size_declared),
+            "tls": {"acme": True} if one.acme else None,
         }
         for one in applications
     ]
@@ -241,6 +242,8 @@ def _merged(value: Any, own: Sequence[Mapping[str, Any]], usual: str) -> Any:
         entry = {**{key: setting for key, setting in one.items() if setting}, **given}
         if isinstance(given.get("raw"), list):
             entry["raw"] = [*one.get("raw", ()), *given["raw"]]
+        if one.get("tls") and isinstance(given.get("tls"), dict):
+            entry["tls"] = {**one["tls"], **given["tls"]}
         if not entry.get("server_names"):
             found = [entry, *(other for other in found if other not in (given, {"name": usual}))]
         elif given:

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timezone
 from typing import Any
 
+from ...module_utils._acme_paths import CERTIFICATES
 from ...module_utils._track_paths import CONFIGURATION
 from .. import _certificates
 from .._keepalived import table as _keepalived_table
@@ -131,8 +132,11 @@ class _Audit:
                 words, remedy = "is not a readable certificate", "Check the file, and run site.yml."
                 self._found.append(Finding(name, one["path"], words, remedy, "services"))
                 continue
-            yield {"path": one["path"], "names": names, "days_left": round(left, 1)}
-            if left < self._limits.certificate_days:
+            # The role acme judges its own, by their lifetimes. Its stand-ins have no names.
+            by_acme = one["path"].startswith(f"{CERTIFICATES}/")
+            if names or not by_acme:
+                yield {"path": one["path"], "names": names, "days_left": round(left, 1)}
+            if left < self._limits.certificate_days and not by_acme:
                 words = f"certificate for {' '.join(names) or 'no name'}: {nodes.days(left)}"
                 self._found.append(Finding(name, one["path"], words, "Renew it, and run site.yml.", "services"))
 

@@ -13,9 +13,10 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
+from ...module_utils._acme_paths import CERTIFICATES, file_name
 from ...module_utils._track_paths import share_away
 from . import applications
-from .fields import text
+from .fields import setting, text
 from .files import EVERYTHING, Left, left_to_apache
 from .general import PASSED
 from .model import HEALTH, Action, Declaration, Pool, Settings, Site
@@ -30,6 +31,8 @@ _PRIVATE = r"~ ^/\.(bzr|env|git|hg|ht|svn)"
 _HIDDEN = "$hidden_file"
 _HIDDEN_PATH = [text(rf"~(?s)^(?<hidden_path>.*?{HIDDEN}[^/]*)"), "$document_root$hidden_path"]
 _CHALLENGE = "^~ /.well-known/acme-challenge/"
+# Every server can answer the CA, before any redirect or password. The reply repeats the token, so that is no markup.
+_ACME_ANSWER = r'if ($uri ~ "^/\.well-known/acme-challenge/([A-Za-z0-9_-]+)\z") { return 200 "$1.$acme_thumbprint"; }'
 # In the location of /health: it would inherit what raw says of the whole site, or of all sites.
 _EXEMPT = (
     "satisfy any;",
@@ -92,35 +95,54 @@ class Builder:
     def _servers(self, index: int, site: Site) -> Iterator[dict[str, Any]]:
         plain = self.declared.plain_ports(site)
         tls = site.tls.ports if site.tls else []
-        if site.redirect:
-            target, redirecting = site.redirect, tls
-            if target == "https":
-                target, redirecting = "https://$host" + ("" if tls[0] == 443 else f":{tls[0]}"), []
+        if site.redirect and not self._redirects_once_issued(site):
+            target, redirecting = (_https(tls), []) if site.redirect == "https" else (site.redirect, tls)
             # Without a port nginx would take 80, unasked.
             if plain or redirecting:
-                yield self._server(site, plain, redirecting, self._redirecting(site, target))
+                yield from self._by_certificate(site, plain, redirecting, self._redirecting(site, target), raw=False)
             if site.redirect != "https":
                 return
             plain = []
-        yield self._server(site, plain, tls, [*self._fixed(site), *self._serving(index, site)], raw=True)
+        yield from self._by_certificate(site, plain, tls, [*self._fixed(site), *self._serving(index, site)], raw=True)
+
+    def _redirects_once_issued(self, site: Site) -> bool:
+        """Visitors are not sent to a stand-in, unless plain HTTP would let them past the check of their certificate."""
+        verifies = any(setting(raw, "ssl_verify_client") for raw in (site.settings.raw, self.declared.values["raw"]))
+        return site.acme and site.redirect == "https" and not verifies
+
+    def _by_certificate(
+        self, site: Site, plain: list[int], tls: list[int], locations: list[dict[str, Any]], raw: bool
+    ) -> Iterator[dict[str, Any]]:
+        """With ACME each name has a certificate of its own, and so a server."""
+        for names in [[name] for name in site.server_names] if site.acme and tls else [site.server_names]:
+            yield self._server(site, names, plain, tls, locations, raw=raw)
 
     def _server(
-        self, site: Site, plain: list[int], tls: list[int], locations: list[dict[str, Any]], raw: bool = False
+        self,
+        site: Site,
+        names: list[str],
+        plain: list[int],
+        tls: list[int],
+        locations: list[dict[str, Any]],
+        *,
+        raw: bool,
     ) -> dict[str, Any]:
+        first = names[:1] == site.server_names[:1]
         lines = [
-            f"listen {address}{kind}{' default_server' if self._is_default(site, port) else ''};"
+            f"listen {address}{kind}{' default_server' if first and self._is_default(site, port) else ''};"
             for ports, kind in ((plain, ""), (tls, self.ssl))
             for port in ports
             for address in self.declared.listens(port)
         ]
-        if site.server_names:
-            names = [text(name) if name.startswith("~") else name for name in site.server_names]
-            lines.append(f"server_name {' '.join(names)};")
+        if names:
+            lines.append(f"server_name {' '.join(text(name) if name.startswith('~') else name for name in names)};")
         # The role exporter counts requests by it, and finds the sites by it.
         lines.append(f"set $ha_web_site {site.name};")
         if tls and site.tls:
             certificate, key = site.tls.certificate, site.tls.key
-            if not site.tls.remote:
+            if site.acme:
+                certificate = key = f"{CERTIFICATES}/{file_name(names[0])}"
+            elif not site.tls.remote:
                 certificate = key = self.paths[site.name]
             lines += [*self.http2, f"ssl_certificate {certificate};", f"ssl_certificate_key {key};"]
             if site.tls.stapling:
@@ -132,6 +154,10 @@ class Builder:
         if site.health:
             # No return, rewrite or if that follows in the server applies to it.
             lines.append(f"if ($uri = {HEALTH}) {{ break; }}")
+        if site.acme:
+            lines.append(_ACME_ANSWER)
+        if plain and self._redirects_once_issued(site):
+            lines.append(f"if ($acme_redirect) {{ return 301 {_https(tls)}$request_uri; }}")
         if raw and (served := self.declared.values["applications"].get(site.name)):
             lines += applications.maintenance(served.application, self._headers(site))
         lines.append(f"if (-e {self._hidden(site)}) {{ return 404; }}")
@@ -373,6 +399,10 @@ class Builder:
         if line not in self.zones:
             self.zones.append(line)
         return name
+
+
+def _https(ports: list[int]) -> str:
+    return "https://$host" + ("" if ports[0] == 443 else f":{ports[0]}")
 
 
 def _header_map(name: str, value: str, variable: str) -> dict[str, Any]:

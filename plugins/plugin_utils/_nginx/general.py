@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from ...module_utils._acme_paths import NGINX_VARIABLES
 from .applications import cache_maps
 from .fields import block
 from .model import Declaration
@@ -66,6 +67,9 @@ def general(declared: Declaration, zones: list[str]) -> Iterator[str]:
         yield from ("", "limit_conn_status 429;", "limit_conn_zone $binary_remote_addr zone=addresses:10m;")
     if declared.tls_ports():
         yield from ("", *_tls(values))
+    if any(site.acme for site in declared.sites):
+        yield f"include {NGINX_VARIABLES};"
+        yield from block("map $scheme:$acme_issued $acme_redirect", "http:1 1;", "default 0;")
     if values["resolvers"]:
         yield f"resolver {' '.join(values['resolvers'])};"
 

@@ -103,6 +103,7 @@ class Tls:
     remote: bool
     stapling: bool
     hsts: int
+    acme: bool = False
 
 
 @dataclass(frozen=True)
@@ -120,6 +121,10 @@ class Site:
     health: bool
     routes: list[Route]
     settings: Settings
+
+    @property
+    def acme(self) -> bool:
+        return self.tls is not None and self.tls.acme
 
 
 @dataclass(frozen=True)

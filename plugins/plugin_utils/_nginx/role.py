@@ -16,12 +16,13 @@ from .._certificates import Pair
 from .._fields import Problems
 from .._inventory import inventory, plain
 from .._role import Role
+from .._topology.model import family
 from . import declaration, rules
 from .applications import Served
 from .configuration import Builder
 from .layout import lines
 from .model import Declaration
-from .sites import tls_ports
+from .sites import acme_sites, tls_ports
 from .transition import ports_in_transition, sites_in_transition
 
 Values = Mapping[str, Any]
@@ -35,6 +36,7 @@ def configure(
     has_tls = any("tls" in site for site in _mappings(values["sites"]))
     if not (apache_has_tls and (has_tls or values["trusted_proxies"])):
         values["apache_tls_port"] = 0
+    values["listeners"] = _with_acme_listeners(role, values)
     pending = in_transition and _apply_transition(role, values)
     declared, pairs, errors = _read(values, role.hostvars)
     return {
@@ -43,6 +45,7 @@ def configure(
         "host_names": [(site.server_names or ["localhost"])[0] for site in declared.sites],
         "transition_pending": pending,
         "certificates": _files(pairs),
+        "acme": any(site.acme for site in declared.sites),
         **({} if errors else _configuration(declared, pairs, role.host, http2_by_listen)),
     }
 
@@ -116,6 +119,14 @@ def _mappings(value: Any) -> list[dict[str, Any]]:
 
 def _listeners(role: Role) -> Any:
     return role.get("listeners", role.node.get("listeners", []))
+
+
+def _with_acme_listeners(role: Role, values: Values) -> Any:
+    """Web servers fetch certificates from each other's addresses, which need not be of the VIP's family."""
+    ports = {port for site in acme_sites(values["sites"]) if site.tls for port in site.tls.ports} if role.node else ()
+    heard = [one for one in _mappings(values["listeners"]) if one.get("port") in ports]
+    more = [{**one, "family": family(role.node["address"])} for one in heard]
+    return [*values["listeners"], *more] if more else values["listeners"]
 
 
 def _tls_checks(role: Role) -> Iterator[tuple[str, int, str]]:

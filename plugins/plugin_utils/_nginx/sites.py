@@ -7,7 +7,7 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from .._fields import CORRECT, Entry, Problems, entries, mappings, quote, whole
+from .._fields import CORRECT, Entry, Problems, entries, is_acme, mappings, quote, whole
 from . import fields
 from .model import Action, Cache, Condition, Route, Settings, Site, Tls
 
@@ -19,7 +19,7 @@ SITE_KEYS = (
     *("name", "server_names", "default", "ports", "tls", "root", "pool", "redirect", "health", "routes"),
     *_SETTING_KEYS,
 )
-TLS_KEYS = ("certificate", "key", "ports", "remote", "ocsp_stapling", "hsts")
+TLS_KEYS = ("acme", "certificate", "key", "ports", "remote", "ocsp_stapling", "hsts")
 CACHE_KEYS = ("valid", "with_cookies")
 CONDITION_KEYS = ("path", "host", "method", "header", "cookie", "argument")
 ACTION_KEYS = ("pool", "root", "alias", "return", "redirect")
@@ -31,6 +31,8 @@ _NAMED = {
     "argument": ("arg", re.compile(r"[A-Za-z0-9_]+"), "letters, digits and underscores"),
 }
 SERVER_NAME = re.compile(r"(\*\.)?[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+)*(\.\*)?|~\S+|[0-9a-fA-F:.\[\]]+")
+# What a CA certifies: no address, no expression, and a wildcard only at the beginning.
+_CERTIFIABLE = re.compile(r"(?!.{254})(\*\.)?((?!-)[a-z0-9-]{1,63}(?<!-)\.)+(?![0-9]+$)[a-z0-9-]{2,63}")
 URL = re.compile(r"https?://[^\s;{}\"'\\]+")
 TARGET = re.compile(r"(https?://|/)[^\s;{}\"'\\]*")
 METHOD = re.compile(r"[A-Z]+")
@@ -59,6 +61,16 @@ def tls_ports(value: Any) -> set[int]:
     return {port for site in sites if site.tls for port in site.tls.ports}
 
 
+def acme_sites(value: Any) -> list[Site]:
+    """Those with certificates by ACME; what is wrong with them is told elsewhere."""
+    return [site for site in read_sites(Problems(), value, "/", "0") if site.acme]
+
+
+def tls_mapping(value: Any) -> Any:
+    """Return the long form of a site's tls."""
+    return {"acme": True} if is_acme(value) else value
+
+
 def _site(name: str, entry: Entry, root: str, body_size: str) -> Site:
     names = []
     for one in fields.strings(entry, "server_names"):
@@ -72,6 +84,8 @@ def _site(name: str, entry: Entry, root: str, body_size: str) -> Site:
     for one in sorted({one for one in names if names.count(one) > 1}):
         entry.problem(f"server name {one} is listed twice.", "Remove one.")
     tls = _tls(entry) if "tls" in entry else None
+    if tls and tls.acme:
+        _check_certifiable(entry, names)
     pool = "" if entry.get("pool") is False else _pool(entry)
     size = fields.size(entry, "body_size", body_size)
     own = fields.path(entry, "root", root)
@@ -111,11 +125,28 @@ def _redirect(entry: Entry, tls: Tls | None) -> str:
     return found.rstrip("/")
 
 
+def _check_certifiable(entry: Entry, names: list[str]) -> None:
+    if not names:
+        entry.problem("tls: acme without server_names.", "Write the names to certify: [www.example.org].")
+    for name in names:
+        if SERVER_NAME.fullmatch(name) and not _CERTIFIABLE.fullmatch(name):
+            remedy = "Write a full DNS name, www.example.org or *.example.org, or move it to a site without tls: acme."
+            entry.problem(f"ACME gives no certificate for {quote(name)}.", remedy)
+
+
 def _tls(entry: Entry) -> Tls:
-    one = Entry(entry.problems, f"{entry.item}, tls", entry.mapping("tls"), TLS_KEYS)
+    value = tls_mapping(entry.values["tls"])
+    if not isinstance(value, dict):
+        entry.problem("tls is not a mapping.", "Write tls: acme, or tls: {certificate: ..., key: ...}.")
+        return Tls(f"{entry.item}, tls", [443], "", "", remote=False, stapling=False, hsts=0)
+    one = Entry(entry.problems, f"{entry.item}, tls", value, TLS_KEYS)
+    acme = one.boolean("acme", False)
     for key in ("certificate", "key"):
-        if not one.get(key) or not isinstance(one.get(key), str):
+        if not acme and (not one.get(key) or not isinstance(one.get(key), str)):
             one.problem(f"no {key}.", "Write its absolute path on the controller, or its content in PEM.")
+    for key in ("certificate", "key", "remote", "ocsp_stapling"):
+        if acme and one.get(key):
+            one.problem(f"{key} does not go with acme.", "Remove one of them.")
     remote = one.boolean("remote", False)
     given = {key: str(one.get(key, "")) for key in ("certificate", "key")}
     for key, value in given.items():
@@ -134,9 +165,8 @@ def _tls(entry: Entry) -> Tls:
     ports = fields.ports(one, "ports") if "ports" in one else [443]
     if not ports:
         one.problem("no ports.", "Write ports: [443].")
-    return Tls(
-        one.item, ports, given["certificate"], given["key"], remote, one.boolean("ocsp_stapling", False), seconds or 0
-    )
+    stapling = one.boolean("ocsp_stapling", False)
+    return Tls(one.item, ports, given["certificate"], given["key"], remote, stapling, seconds or 0, acme)
 
 
 def _settings(entry: Entry) -> Settings:

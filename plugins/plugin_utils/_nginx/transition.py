@@ -9,7 +9,7 @@ from typing import Any
 
 from .._fields import Problems
 from .._keepalived.pool import sent_ports, web_ports
-from .sites import read_sites
+from .sites import read_sites, tls_mapping
 
 Entries = Sequence[dict[str, Any]]
 
@@ -44,7 +44,7 @@ def _in_transition(given: Any, awaited: Sequence[int], former: Entries) -> Any:
     if site.ports:
         changed["ports"] = with_former(site.ports)
     if site.tls:
-        changed["tls"] = {**given["tls"], "ports": with_former(site.tls.ports)}
+        changed["tls"] = {**tls_mapping(given["tls"]), "ports": with_former(site.tls.ports)}
         if given.get("redirect") in (None, True, "https") and set(site.tls.ports) & set(awaited):
             changed["redirect"] = False
     return changed

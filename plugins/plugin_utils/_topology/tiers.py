@@ -67,10 +67,13 @@ def roles(
     applications: bool = True,
     scheduled: bool = False,
     backed_up: bool = False,
+    acme: bool = True,
 ) -> list[str]:
     """Return all roles of a host in these tiers: theirs, and those that span tiers."""
     names = list(tiers)
     found = ["firewall", *(role for name in names for role in TIERS[name].roles)]
+    if acme and "web" in names:
+        found.append("acme")
     if applications and "web" in names:
         found.append("application")
     if scheduled and "web" in names:

@@ -222,6 +222,21 @@ groups:
         for: 15s
         labels: {severity: warning}
         annotations: *words
+      - alert: HaWebCertificateNotRenewed
+        expr: max without (text, remedy) (ha_web_finding{code="certificate_not_renewed"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebCertificateNotLoaded
+        expr: max without (text, remedy) (ha_web_finding{code="certificate_not_loaded"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebCertificateMissing
+        expr: max without (text, remedy) (ha_web_finding{code="certificate_missing"})
+        for: 15s
+        labels: {severity: critical}
+        annotations: *words
       - alert: HaWebCertificateEnded
         expr: max without (text, remedy) (ha_web_finding{code="certificate_ended"})
         for: 15s

@@ -17,7 +17,7 @@ __nginx_steps:
   - template: {src: nginx.conf.j2, dest: /etc/nginx/nginx.conf, validate: "{{ __nginx_validate }}"}
     read_by: nginx
   - systemd_service: {name: nginx, state: started, enabled: true}
-    watch: /etc/nginx
+    watch: [/etc/nginx, /etc/ha-web-acme/nginx]
 __nginx_role: {name: nginx, marks: [/etc/nginx/ha-web.d], replaces: [/etc/nginx/tls/*]}
 
 # nginx reports a line number in a temporary file. So also print that line, and the variable that it comes from: the

@@ -54,8 +54,9 @@ class Declaration:
     backup: DeclaredBackup | None = None
     # nginx_sites of the first web server, unchecked.
     sites: Any = None
-    # By host, where its nginx speaks TLS.
+    # By host, where its nginx speaks TLS, and where the others fetch its certificates by ACME.
     tls_ports: dict[str, set[int]] = field(default_factory=dict)
+    acme_ports: dict[str, list[int]] = field(default_factory=dict)
     # Whether the user declares the directors' routers, or there is one for each address family.
     routers_declared: bool = False
     routers: list[DeclaredRouter] = field(default_factory=list)

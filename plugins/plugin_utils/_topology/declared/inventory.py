@@ -16,8 +16,9 @@ from typing import Any
 
 from ....module_utils._problems import Problem
 from ..._application import declaration as applications
+from ..._application.derived import sites as with_applications
 from ..._fields import PORTS, Entry, Problems, address_remedy, ip, quote, whole, with_port
-from ..._nginx.sites import tls_ports
+from ..._nginx.sites import acme_sites, tls_ports
 from ..model import family
 from ..tiers import INVENTORY_GROUPS
 from .declaration import DEFAULT_MONITOR_PORT, Declaration, by_rank
@@ -116,13 +117,14 @@ class Reader:
             declared.priorities[name] = self._priority(name, place)
         vip = self._vip()
         declared.written_vip = with_port(vip or "")[0]
-        declared.sites = self._as_written(declared.web[0], "nginx_sites") if declared.web else None
-        declared.services = self._services(vip, declared)
-        declared.tls_ports = self._tls_ports(declared)
-        declared.nat_gateways = read_gateways(self.found, self.shared("ha_web_nat_gateway"))
-        declared.eaccelerator_port = self._integer("ha_web_eaccelerator_port", (0, PORTS[1]), 0, declared.web)
         written = applications.read(self.found, self.shared(applications.VARIABLE))
         declared.applications = [one for one in written if one.name]
+        declared.sites = self._sites(declared.web[0], declared) if declared.web else None
+        declared.services = self._services(vip, declared)
+        declared.tls_ports = self._tls_ports(declared)
+        declared.acme_ports = self._acme_ports(declared)
+        declared.nat_gateways = read_gateways(self.found, self.shared("ha_web_nat_gateway"))
+        declared.eaccelerator_port = self._integer("ha_web_eaccelerator_port", (0, PORTS[1]), 0, declared.web)
         for read in tiers:
             read(self, declared)
         self._routers(declared)
@@ -313,11 +315,24 @@ class Reader:
         except UnreadableError as error:
             return error.written
 
+    def _sites(self, host: str, declared: Declaration) -> Any:
+        """Its nginx_sites, with those of the applications if one of these has TLS."""
+        sites = self._as_written(host, "nginx_sites")
+        if host in declared.web and any(one.acme for one in declared.applications):
+            return with_applications([] if sites is None else sites, declared.applications)
+        return sites
+
+    def _acme_ports(self, declared: Declaration) -> dict[str, list[int]]:
+        sites = {name: acme_sites(self._sites(name, declared)) for name in declared.web if declared.tls_ports.get(name)}
+        return {
+            name: sorted({x.tls.ports[0] for x in its if x.tls and x.tls.ports}) for name, its in sites.items() if its
+        }
+
     def _tls_ports(self, declared: Declaration) -> dict[str, set[int]]:
         found: dict[str, set[int]] = {}
         last, ports = None, set[int]()
         for name in dict.fromkeys(server.name for server in declared.real_servers()):
-            sites = self._as_written(name, "nginx_sites") if name in declared.hosts else None
+            sites = self._sites(name, declared) if name in declared.hosts else None
             if sites is not None:
                 # Mostly all hosts have the same.
                 last, ports = sites, ports if sites is last else tls_ports(sites)

@@ -42,6 +42,7 @@ def all_nodes(
                 applications=declared.applications_declared,
                 scheduled=declared.scheduled,
                 backed_up=bool(declared.backup),
+                acme=name in declared.acme_ports,
             ),
             address=address,
             management_address=declared.management_address(name),

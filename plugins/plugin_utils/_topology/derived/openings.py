@@ -107,7 +107,10 @@ def openings(
     for open_ports in tiers:
         open_ports(found, declared)
     if declared.eaccelerator_port:
-        _caches(found, declared)
+        # They ask each other for their opcode caches, and empty them.
+        ports = {name: [declared.eaccelerator_port] for name in declared.web}
+        _between_web_servers(found, declared, "cache", "ha_web_eaccelerator_port", ports)
+    _between_web_servers(found, declared, "certificate", "tls: acme", declared.acme_ports)
     if declared.monitored:
         _figures(found, declared)
         _page(found, declared, balancing)
@@ -173,15 +176,15 @@ def _shutdown(found: dict[str, Openings], declared: Declaration, handover: Hando
             )
 
 
-def _caches(found: dict[str, Openings], declared: Declaration) -> None:
-    """Web servers ask each other for their opcode caches, and empty them."""
-    peers = {name: declared.addresses[name] for name in declared.web}
+def _between_web_servers(
+    found: dict[str, Openings], declared: Declaration, purpose: str, item: str, ports: Mapping[str, list[int]]
+) -> None:
+    peers = {name: declared.addresses[name] for name in ports}
     for name, address in peers.items():
         version = family(address)
         others = [one for other, one in peers.items() if other != name and family(one) == version]
-        if others:
-            item, port = "ha_web_eaccelerator_port", declared.eaccelerator_port
-            found[name].add("cache", item, version, "tcp", port, sources=others, destinations=[address])
+        for port in ports[name] if others else ():
+            found[name].add(purpose, item, version, "tcp", port, sources=others, destinations=[address])
 
 
 def _figures(found: dict[str, Openings], declared: Declaration) -> None:

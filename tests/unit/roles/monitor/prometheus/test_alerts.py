@@ -18,6 +18,7 @@ from unit.roles.monitor.service import test_monitor_backups as backups
 from unit.roles.monitor.service import test_monitor_database as database
 from unit.roles.monitor.service import test_monitor_storage as storage
 from unit.roles.monitor.service.cluster import NOW, VIP, configuration, well
+from unit.roles.monitor.service.test_monitor_acme import CERTIFICATES
 from unit.roles.monitor.service.test_monitor_sites import VISITS
 from unit.roles.monitor.service.test_monitor_state import FOUND
 from unit.roles.monitor.service.test_monitor_tasks import SITUATIONS
@@ -101,6 +102,14 @@ BACKUP_ALERTS = {
         "BackupOverdue critical",
     ],
 }
+ACME_ALERTS = {
+    "two failures": ["CertificateNotRenewed warning name=www.example.org"],
+    "expired": [
+        "CertificateNotRenewed warning name=www.example.org",
+        "CertificateMissing critical name=www.example.org",
+    ],
+    "not loaded": [f"CertificateNotLoaded warning {WEB1}"],
+}
 MAIL_ALERTS = {"no relay": [f"MailFailing warning {LVS1}", f"MailFailing warning {LVS2}"]}
 
 
@@ -146,6 +155,12 @@ def test_what_fires_for_backups(tmp_path: Path, name: str) -> None:
     fires(tmp_path, configuration(tmp_path), scrapes, BACKUP_ALERTS[name])
 
 
+@pytest.mark.parametrize("name", ACME_ALERTS)
+def test_what_fires_for_certificates_by_acme(tmp_path: Path, name: str) -> None:
+    scrapes = {**well(), **database.nodes(web1=CERTIFICATES[name][0], web2=CERTIFICATES[name][1])}
+    fires(tmp_path, configuration(tmp_path), scrapes, ACME_ALERTS[name])
+
+
 def test_what_fires_for_mail(tmp_path: Path) -> None:
     mail = {"to": ["ops@example.org"], "sender": "", "relay": "mail", "port": 25, "url": ""}
     fires(tmp_path, configuration(tmp_path, mail=mail), well(), MAIL_ALERTS["no relay"])
@@ -170,7 +185,16 @@ def fires(tmp_path: Path, cluster: Configuration, scrapes: Scrapes, alerts: list
 
 def test_each_alert_is_seen_to_fire_and_is_in_the_manual() -> None:
     names = set(re.findall(r"alert: (\w+)", RULES.read_text()))
-    tables = (ALERTS, DATABASE_ALERTS, STORAGE_ALERTS, SITE_ALERTS, TASK_ALERTS, BACKUP_ALERTS, MAIL_ALERTS)
+    tables = (
+        ALERTS,
+        DATABASE_ALERTS,
+        STORAGE_ALERTS,
+        SITE_ALERTS,
+        TASK_ALERTS,
+        BACKUP_ALERTS,
+        ACME_ALERTS,
+        MAIL_ALERTS,
+    )
     here = {f"HaWeb{one.split()[0]}" for table in tables for alerts in table.values() for one in alerts}
     assert names == here | set(re.findall(r'alertname="(\w+)"', TESTS.read_text()))
     assert names == set(re.findall(r"HaWeb\w+", (RULES.parents[3] / "docs/monitor.md").read_text()))

@@ -1,0 +1,13 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+galaxy_info:
+  author: The lvs.ha_web authors
+  description: Certificates for nginx that the web servers order and renew by themselves
+  license: GPL-3.0-or-later
+  min_ansible_version: "2.19"
+  platforms:
+    - name: Debian
+      versions: [bookworm, trixie]
+dependencies:
+  - role: lvs.ha_web.packages

@@ -1,0 +1,32 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+- name: Load the configuration and the keys
+  ansible.builtin.import_tasks: load.yml
+
+- name: Install the keys and the program that renews certificates
+  lvs.ha_web.ensure:
+    role: "{{ __acme_role }}"
+    steps: "{{ __acme_steps }}"
+
+# So a new server has the certificates before nginx starts.
+- name: Give each name the cluster's certificate, or a stand-in
+  ansible.builtin.command:
+    argv: ["{{ __acme_command }}", prepare]
+    stdin: "{{ __acme_keys.certificates | to_json }}"
+  register: __acme_prepared
+  changed_when: __acme_prepared.stdout | length > 0
+  failed_when: false
+  when: not ansible_check_mode
+  no_log: true
+
+- name: Check that each name has a certificate file
+  ansible.builtin.assert:
+    that: __acme_prepared.rc | default(0) == 0
+    fail_msg: "{{ __acme_prepared.stderr | default('') }}"
+    quiet: true
+
+- name: Start the timer that renews certificates
+  lvs.ha_web.ensure:
+    role: "{{ __acme_role }}"
+    steps: "{{ __acme_timer_steps }}"
