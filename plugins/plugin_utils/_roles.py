@@ -71,11 +71,10 @@ class _Host:
         self._own = own
         self._topology = own.get("ha_web_topology")
         groups = (self._topology or own).get("groups", {})
-        off: tuple[str, ...] = (
-            ("monitor", "exporter") if self._topology and not self._topology["monitor"]["enabled"] else ()
-        )
+        off = ["monitor", "exporter"] if self._topology and not self._topology["monitor"]["enabled"] else []
         # Other tools have variables that begin with acme_ too.
-        off += () if "acme" in (self._topology or {}).get("nodes", {}).get(name, {}).get("roles", ()) else ("acme",)
+        if "acme" not in (self._topology or {}).get("nodes", {}).get(name, {}).get("roles", ()):
+            off.append("acme")
         self._roles = [
             role for role, its in GROUPS.items() if role not in off and any(name in groups.get(one, ()) for one in its)
         ]

@@ -49,6 +49,7 @@ class Authority:
             "externalAccountBindingRequired": bool(external_account),
             "externalAccountMACKeys": {external_account["key_id"]: external_account["key"]} if external_account else {},
         }
+        # By default it refuses nonces at random, and three in a row cost an order.
         self._run(f"""set -e
             mkdir --parents {_FOLDER} && cd {_FOLDER}
             test -e https.pem || openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -noenc \\
@@ -58,7 +59,7 @@ class Authority:
             echo {shlex.quote(json.dumps({"pebble": settings}))} >{self._unit}.json
             systemctl stop {self._unit} || true
             systemd-run --unit={self._unit} --property=StandardOutput=truncate:{_FOLDER}/{self._unit}.log \\
-                --setenv=PEBBLE_VA_NOSLEEP=1 --setenv=PEBBLE_AUTHZREUSE=0 \\
+                --setenv=PEBBLE_VA_NOSLEEP=1 --setenv=PEBBLE_AUTHZREUSE=0 --setenv=PEBBLE_WFE_NONCEREJECT=0 \\
                 pebble -config {_FOLDER}/{self._unit}.json -dnsserver 127.0.0.1:8053""")
         fetch = f"curl --silent --insecure --fail https://127.0.0.1:{self._port + 1000}/roots/0 | tee --append {ROOTS}"
         wait_for("the CA's root", lambda: self._run(fetch), 120)

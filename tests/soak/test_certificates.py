@@ -76,13 +76,13 @@ def site() -> Iterator[Site]:
         made.short.introduce([*THREE, "host4"])
         made.mailbox = Mailbox(made.cluster)
         made.variables |= {"ha_web_applications": [made.application], "monitor_mail": made.mailbox.declared}
+        made.variables |= made.short.variables
         made.variables["nginx_sites"] = [{"name": "shop", "server_names": [SHOP], "tls": made.own_certificate()}]
         yield made
 
 
 def test_nothing_is_ordered_without_the_terms_or_in_check_mode(site: Site) -> None:
-    assert "set acme_agree_terms: true" in site.refused("validate")
-    site.variables |= site.short.variables
+    assert "set acme_agree_terms: true" in site.refused("validate", acme_agree_terms=False)
     said = site.run("site", "--check", "--diff", "--tags=nginx")
     assert "ha-web-acme.timer" in said
     assert "PRIVATE KEY" not in said
