@@ -29,6 +29,8 @@ echo "$1 $3"
 test "$1" = begin && verb=set-txt || verb=clear-txt
 curl --silent --fail --data "{\\"host\\": \\"_acme-challenge.$3.\\", \\"value\\": \\"$5\\"}" "$DNS_CONTROL/$verb"
 """
+OWN = dict(zip(("certificate", "key"), certificate(60)))
+OWN_SITE = {"name": "shop", "server_names": [SHOP], "tls": OWN}
 TRACES = "find /etc /usr/lib /usr/local /var/lib /run -xdev -name '*ha?web?acme*' ! -path '*/systemd/timers/*'"
 
 
@@ -52,12 +54,6 @@ class Site(EditedSite):
 
         Monitor(self.cluster, OPERATOR).wait_until("valid certificates", well, 300)
 
-    def own_certificate(self) -> dict[str, str]:
-        """Return the tls of a site with a certificate that visitors trust."""
-        chain, key = certificate(60)
-        self.cluster.run("client", f"echo '{chain}' >>{ROOTS}")
-        return {"certificate": chain, "key": key}
-
     def plain(self, name: str, path: str = "/") -> str:
         ask = f"curl --silent --header 'Host: {name}' --write-out ' %{{http_code}} %{{redirect_url}}'"
         return self.cluster.run("client", f"{ask} 'http://{self.cluster.vip}{path}'")
@@ -74,10 +70,11 @@ def site() -> Iterator[Site]:
         made.short = Authority(made.cluster, 0, LIFETIME_S)
         made.long = Authority(made.cluster, 1, 90 * 86400, EXTERNAL_ACCOUNT)
         made.short.introduce([*THREE, "host4"])
+        made.cluster.run("client", f"echo '{OWN['certificate']}' >>{ROOTS}")
         made.mailbox = Mailbox(made.cluster)
         made.variables |= {"ha_web_applications": [made.application], "monitor_mail": made.mailbox.declared}
         made.variables |= made.short.variables
-        made.variables["nginx_sites"] = [{"name": "shop", "server_names": [SHOP], "tls": made.own_certificate()}]
+        made.variables["nginx_sites"] = [OWN_SITE]
         yield made
 
 
@@ -126,15 +123,6 @@ def test_five_renewals_under_visitors_with_a_host_off_for_two(site: Site) -> Non
     assert f"{WWW}: stored the certificate of" in cluster.run("host2", "journalctl -u ha-web-acme -u ha-web-acme-boot")
 
 
-def test_ca_that_is_down_takes_no_site_down_and_the_monitor_says_why(site: Site) -> None:
-    with visitors(site.cluster, WWW) as visits:
-        with site.short.down():
-            # The first failed order: the certificate has a minute left, too little for mail.
-            site.finding("certificate_not_renewed", f"{site.short.variables['acme_directory']} is out of reach")
-        site.cluster.run("host3", "ha-web-acme order")
-        wait_for("a new certificate on all", lambda: visits[0].serial not in shown(visits, WWW).values(), 120)
-
-
 def test_another_ca_more_names_and_a_name_that_fails(site: Site) -> None:
     """The shop changes from its own certificate to ACME, and a wildcard is added."""
     site.long.point(ASTRAY, site.cluster.address("host1").rpartition(".")[0] + ".50")
@@ -174,17 +162,26 @@ def test_servers_get_the_certificate_by_themselves_once_the_name_is_right(site: 
     assert site.plain(ASTRAY).endswith(f" 301 https://{ASTRAY}/")
 
 
-def test_new_server_has_the_certificates_before_it_enters_while_the_ca_is_down(site: Site) -> None:
-    """A name is removed in the same run."""
+def test_ca_that_is_down_takes_no_site_down_and_keeps_no_new_server_out(site: Site) -> None:
+    """New keys make all certificates due. A name is removed in the same run."""
     site.move("web", "host4")
     site.application["server_names"] = [WWW, ADDED]
-    site.cluster.run("host4", "echo hello >/var/www/html/index.html")
+    site.variables["acme_key_generation"] = 2
     orders = site.long.orders()
-    with site.long.down(), visitors(site.cluster, WWW, BELOW) as visits:
-        site.run()
-        wait_for("an answer of host4", lambda: "host4" in shown(visits, WWW), 60)
-    assert len({one.serial for one in visits if one.name == WWW}) == 1
+    with visitors(site.cluster, WWW) as visits:
+        with site.long.down():
+            assert "is out of reach" in site.run()
+            site.finding("certificate_not_renewed", f"{site.long.variables['acme_directory']} is out of reach")
+            wait_for("an answer of host4", lambda: "host4" in shown(visits, WWW), 60)
+            assert len({one.serial for one in visits}) == 1
+        site.is_well()
+        wait_for("the new certificate on all", lambda: visits[0].serial not in shown(visits, WWW).values(), 120)
+    assert site.long.orders() - orders == len([WWW, ADDED, SHOP, BELOW])
     assert ASTRAY not in site.cluster.run("host2", "ls /var/lib/ha-web-acme/certificates")
+
+
+def test_second_run_changes_nothing_and_the_audit_agrees(site: Site) -> None:
+    orders = site.long.orders()
     assert not any(playbook.recap(site.run("site", "--tags=nginx")).values())
     site.run("audit")
     assert site.long.orders() == orders
@@ -194,7 +191,7 @@ def test_own_certificate_takes_over_and_nothing_of_acme_stays(site: Site) -> Non
     """The new server is retired in the same run, and uninstalled then."""
     site.move("retired", "host4")
     del site.application["tls"]
-    site.variables["nginx_sites"] = [{"name": "shop", "server_names": [SHOP], "tls": site.own_certificate()}]
+    site.variables["nginx_sites"] = [OWN_SITE]
     with visitors(site.cluster, SHOP):
         site.run("site", "--tags=nginx,keepalived")
     assert not [site.cluster.run(host, TRACES) for host in THREE if site.cluster.run(host, TRACES)]
