@@ -5,7 +5,7 @@
 - name: Stop ordering certificates, and remove the account's key
   lvs.ha_web.ensure:
     steps:
-      - systemd_service: {name: "{item}"}
+      - systemd_service: {name: "{item}", state: started, enabled: true}
         each: [ha-web-acme.timer, ha-web-acme-boot]
       - file: {path: "{item}"}
         each: ["{{ __acme_state }}/keys.json", /etc/ha-web-acme/config.json, /etc/ha-web-acme/dns-hook]
