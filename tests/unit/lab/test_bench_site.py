@@ -56,8 +56,8 @@ def test_keepalived_has_its_own_times() -> None:
 
 def test_floor_looks_at_every_role_that_has_a_service() -> None:
     without = {"packages", "validate", "eaccelerator", "ipvsadm", "application", "backup"}
-    # The cluster that is measured has no database, no replicated storage, and no tasks.
-    without |= {"mariadb", "garbd", "glusterfs", "scheduler"}
+    # The cluster that is measured has no database, no replicated storage, no tasks and no ACME.
+    without |= {"mariadb", "garbd", "glusterfs", "scheduler", "acme"}
     assert {role.name for role in (REPO / "roles").iterdir()} - without == set(bench_site.SERVICES)
 
 
