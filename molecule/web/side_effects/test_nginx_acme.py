@@ -24,7 +24,7 @@ def test_one_order_gives_all_servers_the_certificate(cluster: Cluster) -> None:
         **authority.variables,
         "nginx_sites": [*sites, {"name": "acme", "server_names": [NAME], "tls": "acme"}],
     }
-    arguments = ("--tags=nginx", "--limit=web", "--extra-vars", json.dumps(variables))
+    arguments = ("--tags=nginx,firewall", "--limit=web", "--extra-vars", json.dumps(variables))
     said = playbook.output(cluster.engine, cluster.inventory, REPO / "playbooks/site.yml", *arguments)
     assert f"ok: {NAME} is valid until" in said
     served_by_all(cluster, NAME, cluster.web, "/static.txt")
