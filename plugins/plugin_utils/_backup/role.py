@@ -8,6 +8,7 @@ import json
 from dataclasses import asdict, replace
 from typing import Any
 
+from ...module_utils._acme_paths import STATE as ACME_STATE
 from ...module_utils._backup import model
 from ...module_utils._galera.layout import BACKUP_USER
 from .._fields import Problems
@@ -16,7 +17,6 @@ from .._php.pools import SHARED_SESSIONS
 from .._role import Role
 from . import declaration
 
-_ACME = "/var/lib/ha-web-acme"
 # Without a database, how long each web server lets the one before it go first.
 _TURN_S = 30
 
@@ -39,7 +39,7 @@ def configure(role: Role) -> dict[str, Any]:
         databases=list(topology["backup"]["databases"]),
         shares=_shares(role),
         applications={one.name: one.home for one in role.applications},
-        generated=[_ACME] if "acme" in role.node["roles"] else [],
+        generated=[ACME_STATE] if "acme" in role.node["roles"] else [],
         exclude=[(sessions or {}).get("path", SHARED_SESSIONS), ".nfs????????????????*", *given.exclude],
     )
     packages = {

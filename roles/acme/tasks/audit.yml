@@ -11,8 +11,8 @@
   lvs.ha_web.ensure:
     steps: "{{ __acme_steps + __acme_timer_steps }}"
     audit:
-      problems: "{{ warnings | map('zip', ['subject', 'words']) | map('map', 'reverse') | map('map', 'list')
-        | map('items2dict', key_name=0, value_name=1) | map('combine', advice) }}"
+      problems: "{{ warnings | map('zip', ['subject', 'words']) | map('items2dict', key_name=1, value_name=0)
+        | map('combine', advice) }}"
   register: __acme_audit
   no_log: true
   vars:
