@@ -59,6 +59,8 @@ def _provide_account(uacme: list[str], configuration: Configuration, keys: Keys,
         done = not said
     else:
         done, said = _run([*uacme, "--yes", "new", *email], _ACCOUNT_S)
+    if "requires external credentials" in said:
+        raise AccountError("the CA requires an external account binding: set acme_external_account")
     # Another server may have been quicker.
     if not done and "Account already exists" not in said:
         raise AccountError(f"no account can be created: {cause(said)}")

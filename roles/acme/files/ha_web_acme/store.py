@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import json
 import subprocess
+from contextlib import suppress
 from pathlib import Path
 
 from ansible_collections.lvs.ha_web.plugins.module_utils import _acme_paths as paths
@@ -31,8 +32,11 @@ class Store:
         self._unloaded = self.path(f"{RUN}/unloaded")
         names = [one.name for one in self.configuration.certificates]
         self.pairs = {name: pairs.parse(_text(self._file(name))) for name in names}
-        known = json.loads(_text(self._failures) or "{}")
-        self.failures = {name: Failure(*known[name]) for name in names if name in known}
+        self.failures: dict[str, Failure] = {}
+        # A damaged record must not stop renewals.
+        with suppress(ValueError, TypeError):
+            known = json.loads(_text(self._failures))
+            self.failures = {name: Failure(*known[name]) for name in names if name in known}
 
     def path(self, absolute: str) -> Path:
         return self._root / absolute.lstrip("/")

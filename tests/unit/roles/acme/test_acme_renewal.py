@@ -224,6 +224,21 @@ def test_ca_that_is_down_is_asked_once_and_changes_nothing(server: Server) -> No
     assert server.store.failures[WWW].cause == "https://ca.invalid/dir is out of reach: Could not resolve"
 
 
+def test_damaged_files_are_replaced(server: Server) -> None:
+    server.file(WWW).write_text("damaged")
+    server.path(f"{paths.STATE}/failures.json").write_text("{")
+    issued = server.ca_issues(WWW)
+    server.run("renew")
+    assert server.file(WWW).read_text() == issued
+
+
+def test_ca_that_wants_a_binding_names_the_variable(server: Server) -> None:
+    said = "retrieving account at x\\nno account associated\\nthis ACME server requires external credentials"
+    server.program("uacme", f"#!/bin/sh\nprintf '{said}'; exit 2\n")
+    server.run("order")
+    assert server.store.failures[WWW].cause.endswith("set acme_external_account")
+
+
 def test_wrong_clock_does_not_order_in_every_turn(server: Server) -> None:
     server.ca_issues(WWW, begins=-80, ends=10)
     server.run("renew")
