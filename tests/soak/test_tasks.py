@@ -28,7 +28,7 @@ HERE, SOURCES = Path(__file__).parent, BUILD / "tasks/sources"
 TASKS = "--tags=scheduler"
 TOKEN = "the-token-of-probe"
 LARAVEL_SCHEDULE = """
-$app->booted(fn () => $app->runningInConsole() && $app->make(Console\\Scheduling\\Schedule::class)
+$app->afterResolving(Console\\Scheduling\\Schedule::class, fn ($schedule) => $schedule
     ->call(fn () => file_put_contents('/var/tmp/laravel', 'x', FILE_APPEND))->everyMinute());
 return $app;
 """
@@ -153,7 +153,9 @@ def test_kinds_do_their_work_without_a_visitor(site: EditedSite, monitor: Monito
     site.cluster.run("host1", f'mariadb mediawiki -e "{job}"')
     wait_for("the post", lambda: site.cluster.run("host1", status).strip() == "publish", 240, every=5)
     wait_for("an empty queue", lambda: site.cluster.run("host1", jobs).strip() == "0", 120, every=5)
-    assert "x" in "".join(site.cluster.run(host, "cat /var/tmp/laravel; true") for host in site.cluster.web)
+    wait_for(
+        "Laravel's job", lambda: any(site.cluster.run(x, "cat /var/tmp/laravel; true") for x in site.cluster.web), 120
+    )
     names = ("wordpress:cron", "laravel:schedule", "mediawiki:jobs")
     monitor.wait_until("their success", lambda seen: all(of(seen["tasks"], x)["state"] == "ok" for x in names), 120)
 
@@ -237,7 +239,7 @@ def test_release_waits_for_tasks_and_workers_and_none_starts_in_its_migration(
     with ThreadPoolExecutor() as pool:
         deployment = pool.submit(site.run, "deploy")
         try:
-            state = monitor.wait_until("a late task", lambda seen: "task_late" in codes(seen) and seen, 300)
+            state = monitor.wait_until("a late task", lambda seen: "minute" in text_of(seen, "task_late") and seen, 300)
         finally:
             as_php(site, "probe", "touch data/go")
         deployment.result()
@@ -320,16 +322,27 @@ def test_without_a_database_one_server_runs_them(site: EditedSite, monitor: Moni
     assert text_of(state, "tasks_stalled") == "No server can start probe:renamed, because only host3 runs it."
 
 
+def traces(site: EditedSite) -> str:
+    names = "-name 'ha?web?scheduler*' -o -name 'ha-web-task*' -o -name 'ha-web-worker*'"
+    find = f"find /etc /usr/lib /var/lib /run -path /var/lib/mysql -prune -o '(' {names} ')' -print"
+    return "".join(
+        site.cluster.run(host, f"{find}; pgrep --full 'ha_web_[s]cheduler '; true") for host in site.cluster.web
+    )
+
+
 def test_scheduler_goes_with_the_last_task(site: EditedSite, monitor: Monitor) -> None:
     PROBE["tasks"] = []
     site.run("site", TASKS + ",exporter,monitor")
-    for host in site.cluster.web:
-        names = "-name 'ha?web?scheduler*' -o -name 'ha-web-task*' -o -name 'ha-web-worker*'"
-        assert (
-            site.cluster.run(
-                host, f"find /etc /usr/lib /var/lib /run -path /var/lib/mysql -prune -o '(' {names} ')' -print"
-            )
-            == ""
-        )
+    assert traces(site) == ""
     monitor.wait_until("no task and no finding", lambda seen: not seen["tasks"] and not seen["findings"], 120)
     assert "No finding." in site.run("audit")
+
+
+def test_uninstall_stops_workers(site: EditedSite) -> None:
+    began = now(site.cluster)
+    PROBE["workers"] = [{"name": "queue", "command": WORKER}]
+    site.run("site", TASKS)
+    on_all(site, "worker", began)
+    site.run("uninstall", uninstall_confirm=True)
+    on_all(site, "stopped", began)
+    assert traces(site) == ""

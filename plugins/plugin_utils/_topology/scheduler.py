@@ -10,6 +10,7 @@ from typing import Any
 from .._fields import quote
 from .._scheduler import declaration
 from .declared.declaration import Declaration
+from .declared.fields import names
 from .declared.inventory import Reader
 from .model import Topology
 
@@ -23,6 +24,8 @@ def read(reader: Reader, declared: Declaration) -> None:
         reader.found.add(
             declaration.VARIABLE, "web servers run them, and there is none.", "Put a host into the group web."
         )
+    if own and (without := [one for one in declared.web if not reader.inventory.has(one, declaration.VARIABLE)]):
+        reader.found.add(declaration.VARIABLE, f"is not set for {names(without)}.", "Set it for the group web, or all.")
     declared.tasks += [
         *own,
         *({**task, "application": one.name} for one in declared.applications for task in one.tasks),

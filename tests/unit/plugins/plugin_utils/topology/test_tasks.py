@@ -47,6 +47,7 @@ def test_entry_changes_the_task_of_the_kind():
     ("variables", "words"),
     [
         ({"ha_web_tasks": "0 3 * * * report"}, "not a list"),
+        ({"hosts": {"lvs1": {"ha_web_tasks": [TASK]}}}, "is not set for web1 and web2"),
         ({"ha_web_tasks": [TASK, TASK]}, "another has the same name"),
         ({"ha_web_tasks": [{**TASK, "schedule": 210}]}, "schedule 210 is not text"),
         ({"ha_web_tasks": [{**TASK, "schedule": None}]}, "no schedule"),
