@@ -40,7 +40,7 @@ systemctl start ssh
 install -o www-data -g www-data -m 600 /etc/services /srv/scans/private
 chown www-data: /srv/scans
 chmod 700 /srv/scans
-echo '/srv/scans 10.90.23.0/24(rw,root_squash,no_subtree_check,fsid=1)' > /etc/exports
+echo '/srv 10.90.23.0/24(rw,root_squash,no_subtree_check,fsid=0)' > /etc/exports
 systemctl restart nfs-server
 """
 EXTRAS = """

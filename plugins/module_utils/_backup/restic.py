@@ -55,11 +55,11 @@ class Restic:
         self.environment = {
             "PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
             "HOME": os.path.expanduser("~"),
-            "TZ": "UTC",
             "TMPDIR": str(settings.path("tmp")),
             "RESTIC_CACHE_DIR": str(settings.path("cache")),
             **settings.environment,
             **{name: self.private_file(name, text) for name, text in settings.environment_files.items()},
+            "TZ": "UTC",
             "RESTIC_REPOSITORY": settings.repository,
             "RESTIC_PASSWORD": settings.password,
         }

@@ -108,3 +108,4 @@ def applications(restic: Restic, made: Plan, declared: Iterable[Application]) ->
             shutil.move(root + path, path)
     if made.site:
         replace(str(settings.path("site")), made.site)
+    settings.path("restoring").unlink(missing_ok=True)

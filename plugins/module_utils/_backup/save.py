@@ -49,11 +49,13 @@ class Saving:
         for name, release in releases.items():
             home = settings.applications[name]
             archive = f"{home}/releases/{release}.tar.gz"
-            if release == settings.live_release(name) and os.path.exists(archive):
+            # Until site has run after a restore, the data is of another release.
+            fits = kind != COMPLETE or not os.path.exists(f"{home}/restored")
+            if release == settings.live_release(name) and os.path.exists(archive) and fits:
                 paths += [archive, *filter(os.path.exists, [f"{home}/secret"])]
                 self._saved[f"application/{name}"] = release
             elif kind == COMPLETE:
-                why = "got a new release meanwhile" if release != settings.live_release(name) else "has no release here"
+                why = "got a new release meanwhile" if release != settings.live_release(name) else "is not deployed here"
                 failures.append(BackupError(f"The application {name} {why}.", "Run site, and back up again."))
         named = {"kind": PARTIAL if failures else kind, "vip": settings.vip, "planned": planned, **self._saved}
         said = self._restic.run(*self._backup(named), *paths).output if self._saved or not failures else ""

@@ -48,7 +48,7 @@ def configure(role: Role) -> dict[str, Any]:
         "ca-certificates": not declared.folder,
         "openssh-client": given.ssh_key,
         "rclone": given.repository.startswith("rclone:"),
-        "mariadb-client": settings.databases,
+        "mariadb-client": vip,
         "mariadb-server-core": settings.databases,
     }
     return {

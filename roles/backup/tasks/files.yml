@@ -18,3 +18,8 @@
     plan: "{{ __backup_plan }}"
     applications: "{{ __backup_paused }}"
   when: restore_site | default(false) | bool
+
+- name: Say that the data is back
+  ansible.builtin.debug:
+    msg: The data is back. If the rest of this run fails, lvs.ha_web.site finishes it.
+  when: __backup_leads and restore_site | default(false) | bool

@@ -23,7 +23,7 @@ all:
     ha_web_database_vip: 10.90.23.110
     ha_web_databases: [aside]
     ha_web_shares:
-      - {name: scans, server: 10.90.23.50, path: /srv/scans}
+      - {name: scans, server: 10.90.23.50, path: /scans}
     ha_web_applications:
       - name: blog
         kind: wordpress
