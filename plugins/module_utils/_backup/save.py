@@ -55,7 +55,9 @@ class Saving:
                 paths += [archive, *filter(os.path.exists, [f"{home}/secret"])]
                 self._saved[f"application/{name}"] = release
             elif kind == COMPLETE:
-                why = "got a new release meanwhile" if release != settings.live_release(name) else "is not deployed here"
+                why = (
+                    "got a new release meanwhile" if release != settings.live_release(name) else "is not deployed here"
+                )
                 failures.append(BackupError(f"The application {name} {why}.", "Run site, and back up again."))
         named = {"kind": PARTIAL if failures else kind, "vip": settings.vip, "planned": planned, **self._saved}
         said = self._restic.run(*self._backup(named), *paths).output if self._saved or not failures else ""

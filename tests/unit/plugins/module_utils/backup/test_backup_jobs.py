@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import gzip
 import os
 import shutil
 import signal
@@ -19,6 +18,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._backup import jobs, re
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.model import BackupError
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.plan import Request, plan
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.restic import opened
+from ansible_collections.lvs.ha_web.plugins.module_utils._galera import importer, sql
 from ansible_collections.lvs.ha_web.plugins.module_utils._users import User
 from lab.report import wait_for
 
@@ -35,6 +35,11 @@ CREATE PROCEDURE fill() BEGIN
 INSERT INTO `log` VALUES (0);
 END//
 CREATE TRIGGER logged AFTER INSERT ON `or``ders` FOR EACH ROW INSERT INTO log VALUES (-NEW.id)//
+"""
+CONTENT = """
+USE shop; SHOW TABLES; CHECKSUM TABLE log; SELECT id, note, HEX(picture), twice FROM `or``ders`;
+SELECT name FROM mysql.proc WHERE db = 'shop'; SELECT name FROM mysql.event;
+SELECT trigger_name FROM information_schema.triggers WHERE trigger_schema = 'shop';
 """
 PROGRAM = "from ansible_collections.lvs.ha_web.plugins.module_utils._backup.program import main; import sys;"
 
@@ -72,8 +77,9 @@ def program(server, *arguments):
     return subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, env=environment)
 
 
-def test_backup_is_proved_and_its_dump_has_all(server):
+def test_database_is_backed_up_proved_and_restored(server, monkeypatch):
     server.sql(SHOP)
+    before = server.sql(CONTENT)
     server.change(databases=["shop"])
     server.release("shop-0123abcd")
     (server.share / "a.jpg").write_text("a")
@@ -88,8 +94,15 @@ def test_backup_is_proved_and_its_dump_has_all(server):
     [item] = planned(server, database="shop").databases
     with opened(server.settings, locks=False) as restic:
         restore.dump(restic, item, str(server.root / "dump"))
-    dump = gzip.decompress((server.root / "dump").read_bytes()).decode()
-    assert all(word in dump for word in ("PROCEDURE `fill`", "TRIGGER logged", "EVENT `tidy`", "😀", "0x00FF0A"))
+    client = ("mariadb", "--no-defaults", f"--socket={server.settings.login['socket']}")
+    for module in (sql, importer):
+        monkeypatch.setattr(module, "CLIENT", client)
+    for first in ("create", "drop"):
+        summary = importer.check(str(server.root / "dump"), "shop", first)
+        importer.prepare("shop", first)
+        importer.load(str(server.root / "dump"), "shop", summary)
+        assert server.sql(CONTENT) == before
+        server.sql("CREATE TABLE shop.later (id INT); DELETE FROM shop.log")
 
 
 def test_proof_finds_damaged_data(server):
