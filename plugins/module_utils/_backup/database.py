@@ -8,7 +8,7 @@ import subprocess
 import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import IO
+from typing import IO, cast
 
 from .._galera.sql import literal
 from .model import BackupError
@@ -48,9 +48,8 @@ def dump(restic: Restic, name: str) -> Iterator[IO[bytes]]:
     command = [*_client(restic, "mariadb-dump"), *_DUMP, "--", name]
     with tempfile.TemporaryFile(dir="/dev/shm") as errors:
         with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors) as process:
-            assert process.stdout
             try:
-                yield process.stdout
+                yield cast("IO[bytes]", process.stdout)
             except BaseException:
                 process.kill()
                 raise

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import os
 import shutil
 import subprocess
 import tempfile
@@ -97,10 +98,11 @@ def _counting(lines: Iterable[bytes], rows: Counter[bytes]) -> Iterator[bytes]:
 
 def _sql(client: list[str], statements: Iterable[bytes]) -> bytes:
     with tempfile.TemporaryFile() as said:
-        with subprocess.Popen(client, stdin=subprocess.PIPE, stdout=said, stderr=said, bufsize=0) as process:
-            assert process.stdin
+        reader, writer = os.pipe()
+        with subprocess.Popen(client, stdin=reader, stdout=said, stderr=said) as process:
+            os.close(reader)
             # The client ends at the first error, and says which.
-            with suppress(BrokenPipeError), open(process.stdin.fileno(), "wb", closefd=False) as pipe:
+            with suppress(BrokenPipeError), open(writer, "wb") as pipe:
                 pipe.writelines(statements)
         said.seek(0)
         if process.returncode:

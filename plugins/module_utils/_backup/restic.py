@@ -15,7 +15,7 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import IO, Any, NamedTuple, TypeVar
+from typing import IO, Any, NamedTuple, TypeVar, cast
 
 from .._users import User
 from .model import BackupError, Settings
@@ -140,9 +140,8 @@ class Restic:
     def dump(self, snapshot: str, path: str) -> Iterator[IO[bytes]]:
         """Yield a file's content, or a folder as tar. Read it to its end: only then is it known to be whole."""
         with self._started(("dump", snapshot, path), subprocess.PIPE) as (process, errors):
-            assert process.stdout
             try:
-                yield process.stdout
+                yield cast("IO[bytes]", process.stdout)
                 process.communicate()
             finally:
                 # If restic has ended, that is why the reader has failed.
