@@ -193,7 +193,7 @@ def test_backup_by_hand_clears_the_monitor(site: Site) -> None:
 
 
 def test_database_comes_back(site: Site) -> None:
-    site.sql("DROP TABLE blog.wp_posts")
+    site.sql("DROP TABLE blog.wp_users")
     assert "has 12 tables. Nothing was restored" in site.refused("backups", restore_database="blog")
     site.run("backups", restore_database="blog", restore_into="aside")
     assert site.checksums(database="aside") == site.saved

@@ -89,7 +89,9 @@ def folder(restic: Restic, item: Item) -> tuple[bool, str]:
         for member, content in members(stream):
             if (path := PurePosixPath("/", member.name)).is_relative_to(source):
                 writer.write(target / path.relative_to(source), member, content)
-    run(["sync", "--file-system", mount or item.target])
+    # NFS has written each file when it was closed.
+    if not user and writer.changed:
+        run(["sync", "--file-system", mount or item.target])
     counted = ", ".join(f"{count(number, 'file')} {what}" for what, number in writer.counts.items() if number)
     return writer.changed, f"{item.target}: {counted or 'no files'}."
 
