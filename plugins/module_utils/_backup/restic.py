@@ -25,7 +25,10 @@ T = TypeVar("T")
 OPENS_S = 60
 _LOCK_POLL_S = 10
 _SOME_UNREAD = 3
-_FULL = re.compile(r"(?i)no space left|quota exceeded|insufficient storage|storage ?full|cap exceeded|\(507\)")
+# sftp has no word for it but "Failure", and restic 0.14 does not find out more.
+_FULL = re.compile(
+    r'(?i)no space left|(quota|cap) exceeded|insufficient storage|storage ?full|\(507\)|Write: sftp: "Failure"'
+)
 _ABSENT = re.compile(r"(?is)unable to open config file.*(no such file|does not exist|not found|\b404\b)")
 _PREFIX = re.compile(r"(?m)^(.*(returned error, retrying after \S+|\) failed:)|Fatal:( unable to open config file:)?) ")
 _NOISE = re.compile(r"Warning: Permanently added|signal interrupt|github\.com/|\s|$")
