@@ -94,7 +94,7 @@ def write(name: str, files: dict[str, str]) -> None:
 
 @pytest.fixture(scope="module")
 def site() -> Iterator[EditedSite]:
-    made = EditedSite("tasks", HERE / "tasks/hosts.yml")
+    made = EditedSite("tasks", HERE / "scheduler/hosts.yml")
     write("probe", {"index.php": "<?php echo 1;", "migrate": ""})
     made.variables |= {
         "ha_web_applications": [PROBE, *kinds()],
@@ -326,7 +326,7 @@ def traces(site: EditedSite) -> str:
     names = "-name 'ha?web?scheduler*' -o -name 'ha-web-task*' -o -name 'ha-web-worker*'"
     find = f"find /etc /usr/lib /var/lib /run -path /var/lib/mysql -prune -o '(' {names} ')' -print"
     return "".join(
-        site.cluster.run(host, f"{find}; pgrep --full 'ha_web_[s]cheduler '; true") for host in site.cluster.web
+        site.cluster.run(host, f"{find}; pgrep --full 'ha_web_schedule[r] '; true") for host in site.cluster.web
     )
 
 

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# The scheduler first, or it would start more.
-- name: Stop tasks and workers, and wait for them
+# The scheduler first, or it would start more. Ansible's module takes no patterns.
+- name: Stop tasks and workers, and wait for them  # noqa: command-instead-of-module
   ansible.builtin.shell:
     cmd: systemctl stop 'ha-web-scheduler.*' && systemctl stop 'ha-web-task@*' 'ha-web-worker@*'
     removes: "{{ __scheduler_settings }}"
