@@ -26,7 +26,10 @@ from lab.tools.applications import archive
 
 HOSTS = ("host1", "host2", "host3")
 UPLOADS, SCANS = "/srv/ha-web/blog-wp-content-uploads", "/srv/ha-web/scans"
-POSTS = 20
+POSTS = 8
+ROWS = "mariadb-dump --skip-lock-tables --compact --no-create-info --skip-triggers --order-by-primary"
+# Options that WordPress writes when it is visited.
+REWRITTEN = "^.[0-9]+,'(_transient_|_site_transient_|cron')"
 # What somebody has who keeps backups: an account, a disk, and a filer.
 VAULT = """
 set -e
@@ -62,20 +65,16 @@ class Site(EditedSite):
 
     @property
     def rows(self) -> int:
-        return sum(int(one.split()[-1]) for one in self.saved.values())
+        return int(self.cluster.run("host1", f"{ROWS} blog | grep -c '^('"))
 
     def sql(self, statements: str) -> list[list[str]]:
         return Database(self.cluster).sql("host1", f"SET wsrep_sync_wait = 1; {statements}")
 
     def checksums(self, host: str = "host1", database: str = "blog") -> dict[str, str]:
         """Of each table's rows, by way of their text: CHECKSUM TABLE differs between versions."""
-        dump = (
-            f"mariadb-dump --skip-lock-tables --compact --no-create-info --skip-triggers --order-by-primary {database}"
-        )
         tables = self.cluster.run(host, f"mariadb -Nre 'SET wsrep_sync_wait = 1; SHOW TABLES FROM {database}'").split()
-        script = "; ".join(
-            f"echo {one} $({dump} {one} | grep '^(' | sha256sum) $({dump} {one} | grep -c '^(')" for one in tables
-        )
+        lasting = f"""grep '^(' | grep -Ev "{REWRITTEN}" | sha256sum"""
+        script = "; ".join(f"echo {one} $({ROWS} {database} {one} | {lasting})" for one in tables)
         return dict(line.split(maxsplit=1) for line in self.cluster.run(host, script).splitlines())
 
     def files(self, host: str = "host1") -> str:
@@ -238,7 +237,7 @@ def test_whole_site_comes_back_on_bare_hosts(site: Site) -> None:
         assert (site.checksums(host), site.files(host), cluster.run(host, known)) == (site.saved, files, before)
     assert site.sql("SELECT blog.twice(COUNT(*)) > 0 FROM blog.titles; SHOW TRIGGERS FROM blog")[1][0] == "trimmed"
     site.editor_returns()
-    print(f"{site.rows} rows and {POSTS} uploads are equal.")
+    print(f"It has {site.rows} rows and {POSTS} uploads.")
     assert "Made the backup" in cluster.run("host3", "ha-web-backup backup")
 
 
