@@ -67,6 +67,6 @@ def main(arguments: Sequence[str], file: str = SETTINGS) -> int:
         }
         say(work[given.command]())
     except (BackupError, OSError) as error:
-        print(f"{error}. Run it as root." if isinstance(error, PermissionError) else error, file=sys.stderr)
+        say(f"{error}. Run it as root." if isinstance(error, PermissionError) else error, file=sys.stderr)
         return 1
     return 0

@@ -9,7 +9,7 @@ import os
 import shutil
 import tempfile
 from collections.abc import Iterable
-from contextlib import nullcontext
+from contextlib import ExitStack
 from dataclasses import replace as with_changes
 from pathlib import Path, PurePosixPath
 
@@ -85,7 +85,9 @@ def folder(restic: Restic, item: Item) -> tuple[bool, str]:
         target /= source.name
     writer = Writer(mount or "/", item.overwrite, device)
     dumped = restic.dump(item.snapshot, str(source if is_folder else source.parent))
-    with dumped as stream, acting_as(user) if user else nullcontext():
+    with dumped as stream, ExitStack() as rights:
+        if user:
+            rights.enter_context(acting_as(user))
         for member, content in members(stream):
             if (path := PurePosixPath("/", member.name)).is_relative_to(source):
                 writer.write(target / path.relative_to(source), member, content)

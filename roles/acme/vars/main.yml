@@ -14,8 +14,8 @@ __acme_steps:
     each: [_acme_paths.py, _atomic_write.py]
   - copy: {src: "{{ role_path }}/../exporter/files/textfile.py", dest: "{{ __acme_programs }}/textfile.py"}
   - copy: {src: ha_web_acme/, dest: "{{ __acme_programs }}/ha_web_acme"}
-  - copy: {src: "{item}", dest: "{{ __acme_programs }}/{item}", mode: "0755"}
-    each: [ha-web-acme, hook]
+  - copy: {src: hook, dest: "{{ __acme_programs }}/hook", mode: "0755"}
+  - template: {src: ha-web-acme.j2, dest: "{{ __acme_programs }}/ha-web-acme", mode: "0755"}
   - file: {path: "{{ __acme_command }}", src: "{{ __acme_programs }}/ha-web-acme", state: link, force: true,
            follow: false}
   - copy: {content: "{{ __acme_config.script }}", dest: /etc/ha-web-acme/dns-hook, mode: "0700"}
