@@ -6,24 +6,40 @@
   hosts: "{{ groups | lvs.ha_web.cluster_groups }}"
   gather_facts: false
   tasks:
-    - name: Deploy or remove the exporters
+    - name: Deploy the exporters
       ansible.builtin.include_role:
         name: lvs.ha_web.exporter
-        tasks_from: "{{ ha_web_topology.monitor.enabled | ternary('main', 'uninstall') }}"
         apply: {tags: [exporter]}
       tags: [exporter]
+      when: ha_web_topology.monitor.enabled
+
+    - name: Remove the exporters
+      ansible.builtin.include_role:
+        name: lvs.ha_web.exporter
+        tasks_from: uninstall
+        apply: {tags: [exporter]}
+      tags: [exporter]
+      when: not ha_web_topology.monitor.enabled
 
 # Near the end, where the password of its first user is seen.
 - name: Graphic Monitor
   hosts: "{{ ['directors', 'monitor'] | select('in', groups) }}"
   gather_facts: false
   tasks:
-    - name: Deploy or remove the monitor
+    - name: Deploy the monitor
       ansible.builtin.include_role:
         name: lvs.ha_web.monitor
-        tasks_from: "{{ ha_web_topology.monitor.enabled | ternary('main', 'uninstall') }}"
         apply: {tags: [monitor]}
       tags: [monitor]
+      when: ha_web_topology.monitor.enabled
+
+    - name: Remove the monitor
+      ansible.builtin.include_role:
+        name: lvs.ha_web.monitor
+        tasks_from: uninstall
+        apply: {tags: [monitor]}
+      tags: [monitor]
+      when: not ha_web_topology.monitor.enabled
 
 # Else the monitor would warn of one that was renewed for up to an hour.
 - name: Refresh certificate metrics

@@ -6,12 +6,16 @@
   hosts: "{{ ['web', 'ha_web_former_scheduler'] | select('in', groups) }}"
   gather_facts: false
   tags: &tags [scheduler, application, backup]
-  vars:
-    wanted: "{{ 'scheduler' in ha_web_topology.nodes[inventory_hostname].roles | default([]) }}"
   tasks:
-    - name: Deploy or remove the scheduler
+    - name: Deploy the scheduler
       ansible.builtin.include_role:
         name: lvs.ha_web.scheduler
-        tasks_from: "{{ wanted | ternary('main', 'uninstall') }}"
         apply: {tags: *tags}
-      when: wanted or 'ha_web_former_scheduler' in group_names
+      when: "'scheduler' in ha_web_topology.nodes[inventory_hostname].roles | default([])"
+
+    - name: Remove the scheduler
+      ansible.builtin.include_role:
+        name: lvs.ha_web.scheduler
+        tasks_from: uninstall
+        apply: {tags: *tags}
+      when: "'ha_web_former_scheduler' in group_names"

@@ -5,13 +5,17 @@
 - name: Backups
   hosts: "{{ ['web', 'ha_web_former_backup'] | select('in', groups) }}"
   gather_facts: false
-  tags: [backup]
-  vars:
-    declared: "{{ 'backup' in ha_web_topology.nodes[inventory_hostname].roles | default([]) }}"
+  tags: &tags [backup]
   tasks:
-    - name: Deploy or remove backups
+    - name: Deploy backups
       ansible.builtin.include_role:
         name: lvs.ha_web.backup
-        tasks_from: "{{ declared | ternary('main', 'uninstall') }}"
-        apply: {tags: [backup]}
-      when: declared or 'ha_web_former_backup' in group_names
+        apply: {tags: *tags}
+      when: "'backup' in ha_web_topology.nodes[inventory_hostname].roles | default([])"
+
+    - name: Remove backups
+      ansible.builtin.include_role:
+        name: lvs.ha_web.backup
+        tasks_from: uninstall
+        apply: {tags: *tags}
+      when: "'ha_web_former_backup' in group_names"

@@ -136,3 +136,9 @@ def test_applications_share_their_sessions_by_default(hosts: Path) -> None:
     hosts.with_name("sessions.yml").write_text(SESSIONS)
     code, words = run(hosts, str(hosts.with_name("sessions.yml")), "--tags=sessions", "--skip-tags=always")
     assert code == 0 and words.count("All assertions passed") == 2, words
+
+
+def test_no_entry_point_is_chosen_by_a_template() -> None:
+    """Ansible would give all hosts the first one's: those that stay would be uninstalled with one that leaves."""
+    files = [*REPO.glob("playbooks/**/*.yml"), *REPO.glob("roles/*/tasks/*.yml")]
+    assert [file for file in files if 'tasks_from: "{{' in file.read_text()] == []
