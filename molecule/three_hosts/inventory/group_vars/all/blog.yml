@@ -34,3 +34,5 @@ ha_web_applications:
         start_within: 3600
         # Or the lease of a host that has died over a run would hold the next up for a minute.
         overlap: true
+      # Scenario web has it. Here it would take the nodes' one processor while faults are timed.
+      - {name: cron, enabled: false}
