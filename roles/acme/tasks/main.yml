@@ -16,6 +16,7 @@
     stdin: "{{ __acme_keys.certificates | to_json }}"
   register: __acme_prepared
   changed_when: __acme_prepared.stdout | length > 0
+  # The next task shows its error, which no_log would hide.
   failed_when: false
   when: not ansible_check_mode
   no_log: true

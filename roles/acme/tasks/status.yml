@@ -6,5 +6,6 @@
     argv: ["{{ __acme_command }}", status]
   register: __acme_status
   changed_when: false
+  # A certificate with a problem is a result, which the caller reports.
   failed_when: false
   check_mode: false

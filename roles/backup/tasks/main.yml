@@ -29,6 +29,7 @@
     operation: connect
     settings: "{{ __backup_config.settings }}"
   register: __backup_shared_with
+  # The next task fails, with the remedy.
   failed_when: false
   when: not __backup_leads and (not ansible_check_mode or __backup_leader['__backup_opened'] is not changed)
 
