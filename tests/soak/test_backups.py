@@ -214,6 +214,20 @@ def test_folders_come_back(site: Site) -> None:
     site.cluster.run("client", "cmp /etc/services /srv/scans/private")
 
 
+def test_another_repository_with_fewer_parts_and_the_way_back(site: Site) -> None:
+    declared, listing = site.variables["ha_web_backup"], "find /vault/site -type f | sort"
+    before = site.cluster.run("client", listing)
+    fewer = {"databases": ["aside"], "shares": ["blog-wp-content-uploads"], "exclude": ["large"], "keep": {"last": 1}}
+    site.run("site", "--tags=backup", ha_web_backup={**declared, **fewer, "repository": f"{declared['repository']}2"})
+    for host in HOSTS[:2]:
+        site.cluster.run(host, "ha-web-backup backup")
+    [_site, only] = site.cluster.run("host3", "ha-web-backup list").splitlines()
+    assert re.search(rf"UTC  database aside \(13 tables\), share blog-\S+ \({POSTS} files\), application blog", only)
+    assert "new, empty repository" not in site.run("site", "--tags=backup")
+    assert site.cluster.run("client", listing) == before
+    assert "database blog (13 tables)" in site.cluster.run("host3", "ha-web-backup list")
+
+
 def test_whole_site_comes_back_on_bare_hosts(site: Site) -> None:
     cluster = site.cluster
     site.saved, files = site.checksums(), site.files()

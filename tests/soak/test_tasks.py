@@ -308,6 +308,42 @@ def test_bad_user_leaves_the_tasks_as_they_are(site: EditedSite) -> None:
     ticks.wait(site.cluster, "renamed", now(site.cluster))
 
 
+def test_changed_keys_take_effect(site: EditedSite) -> None:
+    cluster, often = site.cluster, {"schedule": "*:*:0/10"}
+    slow = {"name": "slow", **often, "command": f"{note('slow')}; sleep 25; {note('slow-ended')}"}
+    wide = {"name": "wide", **often, "command": note("wide")}
+    late = {"name": "late", "schedule": "minutely", "command": note("late")}
+    skipped = {**late, "name": "skipped", "command": note("skipped")}
+    deaf = {"name": "deaf", "command": f"trap '' TERM; {note('deaf')}; sleep 900"}
+    PROBE["tasks"] += [slow, wide, late, skipped]
+    PROBE["workers"] = [deaf]
+    site.run("site", TASKS)
+    ticks.wait(cluster, "slow-ended", 0)
+    assert not ticks.twice(ticks.read(cluster, "wide"))
+    slow |= {"overlap": True, "timeout": 15}
+    wide["servers"] = "all"
+    late |= {"start_within": 10, "missed": "run"}
+    skipped["start_within"] = 10
+    deaf["stop_timeout"] = 2
+    site.run("site", TASKS)
+    changed = now(cluster)
+    last = ticks.wait(cluster, "slow", changed + 50)
+    assert [one.planned for one in ticks.read(cluster, "slow-ended") if one.planned > changed] == []
+    assert last.at - last.planned < 15
+    assert {one.host for one in ticks.read(cluster, "wide") if one.planned == last.planned - 10} == set(cluster.web)
+
+    before = ticks.wait(cluster, "skipped", now(cluster)).planned
+    for host in cluster.web:
+        cluster.run(host, "systemctl stop ha-web-scheduler")
+    on_all(site, "deaf", changed - 120)
+    cluster.run("host1", "timeout 30 systemctl restart ha-web-worker@probe:deaf:1")
+    wait_for("a missed time", lambda: now(cluster) > before + 75, 120, every=1)
+    for host in cluster.web:
+        cluster.run(host, "systemctl start ha-web-scheduler")
+    assert [ticks.wait(cluster, one, before).planned - before for one in ("late", "skipped")] == [60, 120]
+    del PROBE["tasks"][1:]
+
+
 def test_without_a_database_one_server_runs_them(site: EditedSite, monitor: Monitor) -> None:
     cluster = site.cluster
     site.variables |= {"ha_web_database_vip": False, "ha_web_task_server": "host3"}
@@ -320,6 +356,11 @@ def test_without_a_database_one_server_runs_them(site: EditedSite, monitor: Moni
     cluster.run("host3", "systemctl stop ha-web-scheduler")
     state = monitor.wait_until("the finding", lambda seen: "tasks_stalled" in codes(seen) and seen, 90)
     assert text_of(state, "tasks_stalled") == "No server can start probe:renamed, because only host3 runs it."
+    site.variables["ha_web_task_server"] = "host2"
+    site.run("site", TASKS)
+    began = now(cluster)
+    ticks.wait(cluster, "renamed", began + 30)
+    assert {one.host for one in ticks.read(cluster, "renamed", began)} == {"host2"}
 
 
 def traces(site: EditedSite) -> str:
