@@ -227,15 +227,14 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    run = node.runner(module)
     steps = module.params["steps"]
     parameters = [one["sysctl"] for one in steps if one["sysctl"]]
     try:
         if module.params["role"] and not module.check_mode:
-            record.extend(model.Spec.of(module.params["role"]), run)
+            record.extend(model.Spec.of(module.params["role"]), node.execute)
         for one in () if module.check_mode else parameters:
             _sysctl.apply(one["sysctl_file"], one["values"])
-        there = answers([(one["wanted"], one["checksum"]) for one in steps if one["wanted"]], run)
+        there = answers([(one["wanted"], one["checksum"]) for one in steps if one["wanted"]], node.execute)
     except (node.RefusedError, OSError) as error:
         module.fail_json(msg=str(error))
     module.exit_json(changed=bool(parameters), there=there)

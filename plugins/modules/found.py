@@ -164,37 +164,36 @@ def main() -> None:
         supports_check_mode=True,
     )
 
-    run = node.runner(module)
     try:
-        module.exit_json(**_restored(module, run) if module.params["state"] == "restored" else _recorded(module, run))
+        module.exit_json(**_restored(module) if module.params["state"] == "restored" else _recorded(module))
     except (node.RefusedError, OSError) as error:
         module.fail_json(msg=str(error))
 
 
-def _recorded(module: AnsibleModule, run: node.Run) -> dict[str, object]:
+def _recorded(module: AnsibleModule) -> dict[str, object]:
     changes = []
     for values in module.params["roles"]:
         spec, records = model.Spec.of(values), node.records()
         was = records[spec.name].text() if spec.name in records else ""
-        if record.look(spec, module.params["key"], records, run, write=not module.check_mode).text() != was:
+        if record.look(spec, module.params["key"], records, node.execute, write=not module.check_mode).text() != was:
             changes.append(f"record the state before {spec.name}")
     return _result(changes, [])
 
 
-def _restored(module: AnsibleModule, run: node.Run) -> dict[str, object]:
+def _restored(module: AnsibleModule) -> dict[str, object]:
     records, leaving = node.records(), []
     for values in module.params["roles"]:
         spec = model.Spec.of(values)
         if spec.name in records:
             leaving.append(records[spec.name])
         elif node.traces([*spec.owns, *spec.marks]):
-            leaving.append(record.look(spec, "", dict(records), run, write=not module.check_mode))
+            leaving.append(record.look(spec, "", dict(records), node.execute, write=not module.check_mode))
     names = {one.role for one in leaving}
     staying = [one for name, one in records.items() if name not in names]
-    restorer = restore.Restorer(leaving, staying, run, check=module.check_mode)
+    restorer = restore.Restorer(leaving, staying, node.execute, check=module.check_mode)
     restorer.restore()
     result = _result(restorer.changes, restorer.left)
-    return {**result, "installed": sorted(node.installed(run)), "recorded": [one.key for one in staying]}
+    return {**result, "installed": sorted(node.installed(node.execute)), "recorded": [one.key for one in staying]}
 
 
 def _result(changes: list[str], left: list[str]) -> dict[str, object]:

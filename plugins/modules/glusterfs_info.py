@@ -60,6 +60,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lvs.ha_web.plugins.module_utils._command import run
 from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs import health, layout, membership, state
 
 
@@ -67,7 +68,7 @@ def _problems(module: AnsibleModule, volumes: dict[str, Any], watched: dict[str,
     for name, volume in volumes.items():
         pending = watched.get(name, {}).get("pending_files", 0)
         if volume["started"]:
-            yield from health.problems(module.run_command, name, volume["bricks"], pending, module.params["without"])
+            yield from health.problems(run, name, volume["bricks"], pending, module.params["without"])
 
 
 def main() -> None:
@@ -80,7 +81,6 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    module.run_command_environ_update = {"LC_ALL": "C"}
     folder, root, also = state.directory(), Path(module.params["root"]), module.params["also"]
     pool, programs = state.pool(folder), dict(state.brick_programs())
     watched = state.watched()

@@ -178,6 +178,7 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lvs.ha_web.plugins.module_utils._command import output_of
 from ansible_collections.lvs.ha_web.plugins.module_utils._deployed_servers import deployed
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.kernel import Kernel, KernelError
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.model import DestinationId, ServiceId, Table
@@ -406,9 +407,9 @@ def _is_busy(figures: dict[str, int], silent_ones: int) -> bool:
         return True
 
 
-def _held(module: AnsibleModule) -> list[Address]:
+def _held() -> list[Address]:
     """Return the addresses that this host has."""
-    links = json.loads(module.run_command(["ip", "-json", "address"], check_rc=True)[1])
+    links = json.loads(output_of("ip", "-json", "address"))
     return [ipaddress.ip_address(one["local"]) for link in links for one in link["addr_info"] if "local" in one]
 
 
@@ -426,7 +427,7 @@ def run(module: AnsibleModule, kernel: Kernel, chosen: list[Chosen]) -> dict[str
     changed = [path for path in after if after[path] != before[path]]
     for path in changed:
         refuse_read_only(path)
-    director = Director(kernel, chosen, wanted["timeout"], lambda: _held(module))
+    director = Director(kernel, chosen, wanted["timeout"], _held)
     table = director.table()
     found = places(table, chosen)
     if changed and state != "enabled" and not wanted["force"]:
@@ -442,7 +443,7 @@ def run(module: AnsibleModule, kernel: Kernel, chosen: list[Chosen]) -> dict[str
         if state != "enabled":
             patience = wanted["drain_timeout"]
             waited = director.wait_until_idle(patience, patience if wanted["silence"] is None else wanted["silence"])
-    now, held = director.table(), _held(module)
+    now, held = director.table(), _held()
     servers = [
         {
             "service": place.chosen.service["name"],
@@ -515,7 +516,7 @@ def main() -> None:
             module.exit_json(changed=False, servers=[], seconds=0.0, drained=True, unknown=True)
         with Kernel() as kernel:
             result = run(module, kernel, chosen)
-    except (RefusalError, TrackFileError, KernelError, ValueError) as error:
+    except (RefusalError, TrackFileError, KernelError, ValueError, OSError) as error:
         module.fail_json(msg=str(error))
     module.exit_json(**result)
 

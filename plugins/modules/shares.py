@@ -76,6 +76,7 @@ from contextlib import ExitStack, suppress
 from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lvs.ha_web.plugins.module_utils._command import run
 from ansible_collections.lvs.ha_web.plugins.module_utils._shares import mirror, mounts
 from ansible_collections.lvs.ha_web.plugins.module_utils._shares.mounts import Mount, ShareError
 
@@ -88,7 +89,7 @@ def _secret(module: AnsibleModule, mount: Mount) -> str:
 
 
 def _warn_of_caches(module: AnsibleModule, mount: Mount, folder: str) -> None:
-    if mount["external"] and (commands := mounts.cache_remedies(module.run_command, mount, folder)):
+    if mount["external"] and (commands := mounts.cache_remedies(run, mount, folder)):
         module.warn(
             f'share "{mount["name"]}": its volume caches what other hosts change, so what is written under a lock gets '
             f"lost, such as PHP's sessions. Run on one of its servers: {'; '.join(commands)}"
@@ -104,7 +105,7 @@ def _try(module: AnsibleModule, mount: Mount) -> bool:
     if new if mount["external"] else moves and not module.check_mode:
         mounts.reach(mount)
         if mounts.has_client(mount):
-            with mounts.aside(module.run_command, mount, secret) as folder:
+            with mounts.aside(run, mount, secret) as folder:
                 _warn_of_caches(module, mount, folder)
     else:
         _warn_of_caches(module, mount, mount["path"])
@@ -112,7 +113,7 @@ def _try(module: AnsibleModule, mount: Mount) -> bool:
 
 
 def _open(module: AnsibleModule, stack: ExitStack, mount: Mount, secret: str = "") -> mirror.Folder:
-    return stack.enter_context(mirror.top(stack.enter_context(mounts.aside(module.run_command, mount, secret))))
+    return stack.enter_context(mirror.top(stack.enter_context(mounts.aside(run, mount, secret))))
 
 
 def _copy(module: AnsibleModule, stack: ExitStack, mount: Mount) -> bool:
@@ -163,7 +164,6 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    module.run_command_environ_update = {"LC_ALL": "C"}
     state, shares = module.params["state"], module.params["mounts"]
     moving, complete, errors = [], [], []
     following = [mount["unit"] for mount in shares if mounts.only_a_host_differs(mount)]
@@ -171,10 +171,10 @@ def main() -> None:
         for mount in shares if state == "tried" or not module.check_mode else ():
             try:
                 if state == "sealed":
-                    mounts.seal(module.run_command, mount)
+                    mounts.seal(run, mount)
                     mounts.wait_for_writers(mount["path"], module.params["timeout"])
                 elif state == "switched":
-                    mounts.switch(module.run_command, mount)
+                    mounts.switch(run, mount)
                 elif state == "abandoned":
                     _abandon(module, stack, mount)
                 elif state == "complete":

@@ -85,6 +85,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace_anyway
+from ansible_collections.lvs.ha_web.plugins.module_utils._command import output_of
 from ansible_collections.lvs.ha_web.plugins.module_utils._track_paths import MUTE_FOLDER, mute_file
 
 RECORD = f"{MUTE_FOLDER}/applied.json"
@@ -207,7 +208,7 @@ def main() -> None:
     )
 
     def addresses() -> set[str]:
-        lines = module.run_command([module.get_bin_path("ip", True), "-oneline", "address"], check_rc=True)[1]
+        lines = output_of(module.get_bin_path("ip", True), "-oneline", "address")
         return {words[3].partition("/")[0] for words in map(str.split, lines.splitlines()) if words[1] != "lo"}
 
     try:

@@ -14,15 +14,13 @@ import stat
 import tempfile
 from collections.abc import Callable, Iterable, Sequence
 
-from ansible.module_utils.basic import AnsibleModule
-
+from .. import _command
 from .._atomic_write import flush, make_folder, replace
 from .model import Entry, Record, Trace, removed, sysctl_path
 
 RECORDS = "/var/lib/ha-web/found"
 # Of this collection alone, and shared by its roles.
 SHARED = ("/etc/ha-web", "/usr/local/lib/ha-web", "/usr/local/share/ha-web", "/run/ha-web", RECORDS, "/var/lib/ha-web")
-_ENVIRONMENT = {"LC_ALL": "C", "DEBIAN_FRONTEND": "noninteractive"}
 _STATES = "/var/lib/apt/extended_states"
 # What is only recommended was there before the roles came, or is not needed: they install nothing of that kind.
 _APT = ("-o", "APT::AutoRemove::RecommendsImportant=false", "-o", "APT::AutoRemove::SuggestsImportant=false")
@@ -35,18 +33,14 @@ class RefusedError(Exception):
     """Something could not be done; the words say what, and what to do."""
 
 
-def runner(module: AnsibleModule) -> Run:
-    """Return what runs a command, and refuses to go on where one fails that must not."""
-
-    def run(command: Sequence[str], must: bool) -> tuple[int, str]:
-        code, words, errors = module.run_command(list(command), environ_update=_ENVIRONMENT)
-        if code and must:
-            # apt-get's last words are that dpkg has failed; why stands above them.
-            said = [line for line in f"{words}\n{errors}".splitlines() if line and not line.startswith("(Reading")]
-            raise RefusedError(f"{' '.join(command)} says: {' | '.join(said[-10:])}")
-        return code, words
-
-    return run
+def execute(command: Sequence[str], must: bool) -> tuple[int, str]:
+    """Run a command, and refuse to go on where one fails that must not."""
+    code, words, errors = _command.run(command, DEBIAN_FRONTEND="noninteractive")
+    if code and must:
+        # apt-get's last words are that dpkg has failed; why stands above them.
+        said = [line for line in f"{words}\n{errors}".splitlines() if line and not line.startswith("(Reading")]
+        raise RefusedError(f"{' '.join(command)} says: {' | '.join(said[-10:])}")
+    return code, words
 
 
 # Files
