@@ -14,8 +14,6 @@ from . import dump, state
 from .layout import IMPORT_USER
 from .sql import CLIENT, GaleraError, account, identifier, literal, pattern, query
 
-_TRUST = "log_bin_trust_function_creators"
-
 
 def _tables(database: str) -> list[list[str]]:
     return query(
@@ -55,9 +53,6 @@ def load(path: str, database: str, summary: dump.Summary) -> None:
         f"CREATE OR REPLACE USER {user} IDENTIFIED BY '{password}';"
         f" GRANT ALL PRIVILEGES ON {identifier(pattern(database))}.* TO {user}"
     )
-    # Galera counts as a binary log, with which only an administrator may create triggers and functions. That guards
-    # replication by statement, and Galera sends rows.
-    [[trusted]] = query(f"SELECT @@{_TRUST} + 0; SET GLOBAL {_TRUST} = ON")
     try:
         _feed(path, database, password)
         if left := [one for one in state.tables()["unreplicated"] if one.startswith(f"{database}.")]:
@@ -66,7 +61,7 @@ def load(path: str, database: str, summary: dump.Summary) -> None:
         _undo(database, summary)
         raise GaleraError(f"{error}\nWhat the import had made was removed.") from error
     finally:
-        query(f"SET GLOBAL {_TRUST} = {trusted}; ALTER USER {user} ACCOUNT LOCK")
+        query(f"ALTER USER {user} ACCOUNT LOCK")
 
 
 def _undo(database: str, summary: dump.Summary) -> None:

@@ -76,6 +76,8 @@ def settings(problems: Problems, role: Mapping[str, Any], host: str, address: st
         "ssl_key": SECRETS["key"],
         "ssl_cert": SECRETS["certificate"],
         "binlog_format": "ROW",
+        # Otherwise only an administrator could create triggers and functions. That guards replication by statement.
+        "log_bin_trust_function_creators": "ON",
         "innodb_autoinc_lock_mode": "2",
         "wsrep_on": "ON",
         "wsrep_provider": "/usr/lib/galera/libgalera_smm.so",
