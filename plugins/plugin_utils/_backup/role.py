@@ -15,14 +15,16 @@ from .._fields import Problems
 from .._mariadb.accounts import derived_password
 from .._php.pools import SHARED_SESSIONS
 from .._role import Role
-from . import declaration
+from . import arguments, declaration
 
 # Without a database, how long each web server lets the one before it go first.
 _TURN_S = 30
 
 
-def configure(role: Role) -> dict[str, Any]:
-    """``settings`` is JSON for the program on the node, and holds secrets."""
+def configure(role: Role, *, of_playbook: bool = False) -> dict[str, Any]:
+    """``settings`` is JSON for the program on the node, and holds secrets. ``of_playbook`` checks its arguments."""
+    if of_playbook:
+        return {"errors": arguments.errors(role)}
     declared = declaration.read(Problems(), role.variable(declaration.VARIABLE))
     if not declared:
         return {"errors": f"{declaration.VARIABLE} is not set for {role.host}. Set it for all web servers."}

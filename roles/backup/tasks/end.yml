@@ -12,7 +12,7 @@
 
 - name: Show what was restored
   ansible.builtin.debug:
-    msg: "{{ (['RESTORED'] + __backup_plan.words + reports | select | list) | join('\n') | lvs.ha_web.readable }}"
+    msg: "{{ ['RESTORED', __backup_plan.words, reports] | flatten | select | join('\n') | lvs.ha_web.readable }}"
   when: __backup_leads and not ansible_check_mode
   vars:
     reports: "{{ (__backup_folders.results | default([]) + [__backup_saved]) | map(attribute='report', default='') }}"

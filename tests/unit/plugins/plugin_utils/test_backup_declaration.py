@@ -125,3 +125,43 @@ def test_sftp(address, server):
     made = settings({**SFTP, "repository": address, "ssh_host_key": "box ssh-ed25519 AAAAC3Nz+/= root@box\n"})
     assert (made["ssh_server"], made["ssh_host_key"]) == (server, "ssh-ed25519 AAAAC3Nz+/=")
     assert made["ssh_key"] == KEY.replace("\r", "") + "\n"
+
+
+def refusal(declared=LEAST, hosts=("web1", "web2", "db1"), **given):
+    topology = build(short(ha_web_backup=declared, **DATABASE)).as_dict()
+    known = role("backup", ha_web_topology=topology, ansible_play_hosts_all=list(hosts), **given)
+    return configure(known, of_playbook=True)["errors"]
+
+
+@pytest.mark.parametrize(
+    ("given", "words"),
+    [
+        ({"declared": None}, "ha_web_backup: is not in the inventory"),
+        ({"backup_now": "now"}, 'backup_now: "now" is neither true nor false'),
+        ({"restore_site": "yes", "prove_now": True}, "one thing at a time"),
+        ({"restore_database": "shop", "restore_folder": "/srv"}, "one thing at a time"),
+        ({"restore_from": "2026-05-17"}, "restore_from: is for a restore"),
+        ({"restore_folder": ""}, "restore_folder: is empty"),
+        ({"restore_site": True, "restore_into": "crm"}, "is for a database or a folder"),
+        ({"restore_folder": "shared", "restore_into": "aside"}, "is no absolute path"),
+        ({"restore_database": "old"}, 'restore_database: "old" is no declared database'),
+        ({"restore_database": "shop", "restore_into": "ha_web_scheduler"}, "Declared are: shop"),
+        ({"restore_database": "shop", "hosts": ["web1", "web2"]}, "--limit: leaves out db1"),
+    ],
+)
+def test_arguments_that_are_refused(given, words):
+    assert words in refusal(**given)
+
+
+@pytest.mark.parametrize(
+    "given",
+    [
+        {},
+        {"backup_now": "True", "prove_now": "yes", "restore_site": "false"},
+        {"restore_database": "old", "restore_into": "crm", "restore_overwrite": "true"},
+        {"restore_folder": "shared", "restore_into": "/root/aside", "hosts": ["web1"]},
+        {"restore_site": True, "restore_from": "2026-05-17"},
+    ],
+)
+def test_arguments_that_are_taken(given):
+    assert refusal(**given) == ""
