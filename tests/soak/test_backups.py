@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from lab import playbook
+from lab import backup_server, playbook
 from lab.cluster import Cluster
 from lab.edited_site import EditedSite
 from lab.measure import people
@@ -30,16 +30,9 @@ POSTS = 8
 ROWS = "mariadb-dump --skip-lock-tables --compact --no-create-info --skip-triggers --order-by-primary"
 # Options that WordPress writes when it is visited.
 REWRITTEN = "^.[0-9]+,'(_transient_|_site_transient_|cron')"
-# What somebody has who keeps backups: an account, a disk, and a filer.
-VAULT = """
+FILER = """
 set -e
-apt-get update -qq
-DEBIAN_FRONTEND=noninteractive apt-get install -qq --yes --no-install-recommends openssh-server >/dev/null
-useradd --create-home --password '*' vault
-mkdir /vault /srv/scans
-mount -t tmpfs -o size=200m,uid=vault none /vault
-runuser -u vault -- sh -c 'ssh-keygen -q -t ed25519 -N "" -f ~/.ssh/key && cp ~/.ssh/key.pub ~/.ssh/authorized_keys'
-systemctl start ssh
+mkdir /srv/scans
 install -o www-data -g www-data -m 600 /etc/services /srv/scans/private
 chown www-data: /srv/scans
 chmod 700 /srv/scans
@@ -102,12 +95,9 @@ def site() -> Iterator[Site]:
     made = Site("backups", Path(__file__).parent / "backups/hosts.yml")
     made.variables["ha_web_applications"][0]["source"] = str(shutil.copy(archive("wordpress"), BUILD / "backups"))
     made.variables["monitor_users"] = [{"name": OPERATOR[0], "role": "operator", "password": OPERATOR[1]}]
-    declared = made.variables.pop("ha_web_backup")
     with made.nodes():
-        made.cluster.run("client", VAULT)
-        declared["ssh_key"] = made.cluster.run("client", "cat /home/vault/.ssh/key")
-        declared["ssh_host_key"] = made.cluster.run("client", "cat /etc/ssh/ssh_host_ed25519_key.pub")
-        made.variables["ha_web_backup"] = declared
+        made.cluster.run("client", FILER)
+        made.variables["ha_web_backup"] = backup_server.start(made.cluster)
         yield made
 
 

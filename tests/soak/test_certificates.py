@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from lab import playbook
+from lab import backup_server, playbook
 from lab.authority import ROOTS, Authority
 from lab.edited_site import EditedSite
 from lab.measure.monitor import OPERATOR, Monitor, alerts
@@ -185,6 +185,25 @@ def test_second_run_changes_nothing_and_the_audit_agrees(site: Site) -> None:
     assert not any(playbook.recap(site.run("site", "--tags=nginx")).values())
     site.run("audit")
     assert site.long.orders() == orders
+
+
+def test_servers_without_a_database_make_one_backup_that_brings_the_certificates_back(site: Site) -> None:
+    cluster, servers = site.cluster, [*THREE, "host4"]
+    serial, orders = served_by_all(cluster, WWW, servers), site.long.orders()
+    site.variables["ha_web_backup"] = backup_server.start(cluster) | {"schedule": "minutely"}
+    site.run("site", "--tags=backup")
+    journal = "journalctl --output=cat --unit='ha-web-task@backup*'"
+    wait_for("a server that leaves it to another", lambda: "Another server" in cluster.run("host2", journal), 400, 5)
+    del site.variables["ha_web_backup"]["schedule"]
+    site.run("site", "--tags=backup")
+    planned = re.findall(r"planned=(\d+)", cluster.run("host1", "ha-web-backup restic snapshots --json"))
+    assert len(set(planned)) == len(planned) > 0
+    for host in servers:
+        cluster.run(host, "systemctl stop ha-web-acme.timer ha-web-acme; rm -r /var/lib/ha-web-acme")
+    site.run("backups", restore_site=True, restore_overwrite=True)
+    for host in servers:
+        cluster.run(host, "nginx -t && systemctl restart nginx")
+    assert (served_by_all(cluster, WWW, servers), site.long.orders()) == (serial, orders)
 
 
 def test_own_certificate_takes_over_and_nothing_of_acme_stays(site: Site) -> None:

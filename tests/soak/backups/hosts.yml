@@ -32,9 +32,6 @@ all:
         settings: {WP_HTTP_BLOCK_EXTERNAL: true}
         # It would write rows between a backup and their checksums.
         tasks: [{name: cron, enabled: false}]
-    ha_web_backup:
-      repository: sftp:vault@10.90.23.50:/vault/site
-      password: "of the lab's repository"
     ha_web_firewall: true
     keepalived_listen: 0
     mariadb_settings: {innodb_buffer_pool_size: 128M, innodb_log_file_size: 8M}
