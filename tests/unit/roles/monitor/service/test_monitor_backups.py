@@ -59,6 +59,12 @@ def test_wrong_password_is_one_cause(tmp_path):
     assert (cause["code"], cause["level"], len(cause["consequences"])) == ("backup_repository", "critical", 2)
 
 
+def test_what_another_server_saw_earlier_hides_no_other_cause(tmp_path):
+    earlier, later = server(failed={"repository": 0.2}, cause="absent"), server(failed={"backup": 0.1}, cause="full")
+    causes = told(configuration(tmp_path), nodes(web1=earlier, web2=later))["causes"]
+    assert [one["code"] for one in causes] == ["backup_repository", "backup_failed"]
+
+
 def test_newest_knowledge_counts(tmp_path):
     assert of(tmp_path, "one has not looked since")["backups"]["backup"]["last"] == NOW - 2 * HOUR
     assert of(tmp_path, "none yet")["backups"]["proof"]["state"] == "none"

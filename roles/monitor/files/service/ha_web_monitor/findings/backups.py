@@ -28,16 +28,18 @@ def find(situation: Situation) -> Iterator[Finding]:
         yield Finding("warning", "backup_repository", text, first["remedy"], nodes, [{"cause": cause}], affects=affects)
     for kind, (noun, _task, argument) in _JOBS.items():
         job, again = state[kind], f"To make one now: lvs.ha_web.backups -e {argument}=true."
-        about = {"suspects": [subjects[kind]], "affects": [subjects[kind]]}
+        task = [subjects[kind]]
         if failure := job["failure"]:
             text, alerts = f"The last {noun} failed on {failure['server']}. {failure['text']}", [{"kind": kind}]
-            remedy = f"{failure['remedy']} {again}"
-            yield Finding("warning", "backup_failed", text, remedy, [failure["server"]], alerts, **about)
+            remedy, nodes = f"{failure['remedy']} {again}", [failure["server"]]
+            # Another trouble with the repository may be over: that server has not looked since.
+            suspects = task if any(one["cause"] == failure["cause"] for one in state["repository"]) else nodes
+            yield Finding("warning", "backup_failed", text, remedy, nodes, alerts, suspects=suspects, affects=task)
         if job["overdue"]:
             since = time.strftime("since %Y-%m-%d %H:%M UTC", time.gmtime(job["last"])) if job["last"] else "yet"
             text = f"There has been no {noun} {since}, and one is overdue."
             level = "critical" if kind == "backup" else "warning"
-            yield Finding(level, f"{kind}_overdue", text, again, [], [{}], **about)
+            yield Finding(level, f"{kind}_overdue", text, again, [], [{}], suspects=task, affects=task)
 
 
 def tells_of(situation: Situation, task: str) -> bool:
