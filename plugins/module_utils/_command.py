@@ -18,7 +18,9 @@ def run(command: Sequence[str], **environment: str) -> tuple[int, str, str]:
     # Not pipes, which a daemon keeps open, nor files on a disk that may be full.
     with open(os.memfd_create("output"), "a+b") as output, open(os.memfd_create("errors"), "a+b") as errors:
         settings = {**os.environ, "LC_ALL": "C", **environment}
-        done = subprocess.run(command, env=settings, stdin=subprocess.DEVNULL, stdout=output, stderr=errors, check=False)
+        done = subprocess.run(
+            command, env=settings, stdin=subprocess.DEVNULL, stdout=output, stderr=errors, check=False
+        )
         return done.returncode, _text(output), _text(errors)
 
 

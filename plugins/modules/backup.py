@@ -59,6 +59,7 @@ RETURN = r"""
 report: {description: What was seen or done., returned: by most operations, type: str}
 site: {description: The name of the cluster's backups in the repository., returned: by look, type: str}
 knows_repository: {description: Whether the server has opened this repository before., returned: by look, type: bool}
+last: {description: The times of the last backup and proof that the server knows of., returned: by look, type: dict}
 problems: {description: For the audit., returned: by look, type: list, elements: dict}
 identity: {description: The repository's ID., returned: by connect, type: str}
 plan: {description: What is restored where., returned: by plan, type: dict}
@@ -102,12 +103,12 @@ def connect(settings: Settings, create: bool, check_mode: bool) -> dict[str, Any
 def read(settings: Settings, given: Mapping[str, Any], check_mode: bool) -> dict[str, Any]:
     operation = given["operation"]
     if operation == "look":
-        known = settings.read("repository") == settings.fingerprint
-        problems = [
-            {"subject": "backups", "words": words, "remedy": remedy, "aspect": "services"}
-            for words, remedy in status.problems(settings)
-        ]
-        return {"site": settings.read("site"), "knows_repository": known, "problems": problems}
+        return {
+            "site": settings.read("site"),
+            "knows_repository": settings.read("repository") == settings.fingerprint,
+            "last": status.last(settings),
+            "problems": list(status.problems(settings)),
+        }
     if check_mode and not (shutil.which("restic") and Path(settings.state).is_dir()):
         return {"report": "The repository was not read: check mode does not install restic."}
     if operation == "connect":

@@ -39,14 +39,19 @@ def ended(settings: Settings, job: str, error: BackupError | None) -> None:
             status["failures"][job] = {"at": int(time.time()), **said}
 
 
-def problems(settings: Settings) -> Iterator[tuple[str, str]]:
-    """Yield what the monitor would say, with remedies, for the audit."""
+def last(settings: Settings) -> dict[str, int]:
+    """Return when the last backup and the last proof were made, as far as this server knows."""
+    return dict(json.loads(settings.read("status") or "{}").get("last", {}))
+
+
+def problems(settings: Settings) -> Iterator[dict[str, Any]]:
+    """Yield what the monitor would say, for the audit. Each is over if its ``job`` has succeeded after ``at``."""
     if status := json.loads(settings.read("status") or "{}"):
         for job, one in status["failures"].items():
-            if one["at"] >= status["last"].get(job, 0):
-                yield one["text"].rstrip("."), one["remedy"]
+            yield {"job": job, "at": one["at"], "words": one["text"].rstrip("."), "remedy": one["remedy"]}
         for job in (job for job, at in _due(settings, status).items() if at < time.time()):
-            yield f"the next {job} is overdue", "Look at the journal of the scheduled task on the web servers."
+            words, remedy = f"the next {job} is overdue", "Look at the scheduled task's journal on the web servers."
+            yield {"job": job, "at": status["last"].get(job, 0), "words": words, "remedy": remedy}
 
 
 @contextmanager

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
@@ -19,10 +20,16 @@ from . import arguments, declaration
 
 # Without a database, how long each web server lets the one before it go first.
 _TURN_S = 30
+Answers = Sequence[Mapping[str, Any]]
 
 
-def configure(role: Role, *, of_playbook: bool = False) -> dict[str, Any]:
-    """``settings`` is JSON for the program on the node, and holds secrets. ``of_playbook`` checks its arguments."""
+def configure(role: Role, *, of_playbook: bool = False, answers: Answers | None = None) -> dict[str, Any]:
+    """``settings`` is JSON for the program on the node, and holds secrets.
+
+    ``of_playbook`` checks its arguments instead. With the servers' ``answers`` it returns what they know together.
+    """
+    if answers is not None:
+        return _together(role, [one for one in answers if "site" in one])
     if of_playbook:
         return {"errors": arguments.errors(role)}
     declared = declaration.read(Problems(), role.variable(declaration.VARIABLE))
@@ -59,8 +66,22 @@ def configure(role: Role, *, of_playbook: bool = False) -> dict[str, Any]:
         "packages": [name for name, needed in packages.items() if needed],
         "repository": given.shown,
         "fingerprint": given.fingerprint,
-        "new_site": model.new_site(),
         "secrets": [key for key in ("password", "ssh_key", "environment", "environment_files") if getattr(given, key)],
+    }
+
+
+def _together(role: Role, answers: Answers) -> dict[str, Any]:
+    """A new cluster gets a new site, so that its backups never take the place of another's."""
+    problems = [
+        {"subject": "backups", "words": one["words"], "remedy": one["remedy"], "aspect": "services"}
+        for one in role.variable("__backup_seen")["problems"]
+        # Another server may have made up for it since this one last looked into the repository.
+        if all(answer["last"].get(one["job"], 0) <= one["at"] for answer in answers)
+    ]
+    return {
+        "site": min((one["site"] for one in answers if one["site"]), default=model.new_site()),
+        "knows_repository": any(one["knows_repository"] for one in answers),
+        "problems": problems,
     }
 
 

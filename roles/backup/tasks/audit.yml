@@ -7,6 +7,6 @@
 - name: Audit backups
   lvs.ha_web.ensure:
     steps: "{{ __backup_steps.values() | flatten }}"
-    audit: {problems: "{{ __backup_seen.problems }}"}
+    audit: {problems: "{{ __backup_known.problems }}"}
   register: __backup_audit
   no_log: true

@@ -19,11 +19,9 @@
   # Without it one host that cannot be reached ends the play for all.
   ignore_errors: true
 
-# A new cluster gets a new one, so that its backups never take the place of another's.
 - name: Choose the name of the cluster's backups
   ansible.builtin.set_fact:
-    __backup_chosen: "{{ __backup_answers | map(attribute='site') | select | sort | first
-      | default(__backup_config.new_site) }}"
+    __backup_chosen: "{{ __backup_known.site }}"
   when: __backup_leads
 
 - name: Share the name with all servers

@@ -19,7 +19,7 @@
   lvs.ha_web.backup:
     operation: connect
     settings: "{{ __backup_config.settings }}"
-    create: "{{ backup_new_repository | bool or not __backup_answers | selectattr('knows_repository') }}"
+    create: "{{ backup_new_repository | bool or not __backup_known.knows_repository }}"
   register: __backup_opened
   any_errors_fatal: true
   when: __backup_leads

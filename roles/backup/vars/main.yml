@@ -64,8 +64,9 @@ __backup_modules:
 __backup_hosts: "{{ ha_web_topology.groups.web | select('in', ansible_play_hosts) }}"
 __backup_leads: "{{ inventory_hostname == __backup_hosts | first }}"
 __backup_leader: "{{ hostvars[__backup_hosts | first] }}"
-__backup_answers: "{{ (__backup_hosts | map('extract', hostvars, '__backup_seen')
-  + __backup_leader['__backup_others'].results | default([])) | selectattr('site', 'defined') }}"
+__backup_answers: "{{ __backup_hosts | map('extract', hostvars, '__backup_seen') | select('defined')
+  + __backup_leader['__backup_others'].results | default([]) }}"
+__backup_known: "{{ lookup('lvs.ha_web.role', 'backup', answers=__backup_answers) }}"
 
 __backup_keep_outside: |-
   KEEP OUTSIDE THE CLUSTER, or nothing can be restored: the inventory, its vault and the vault's password.

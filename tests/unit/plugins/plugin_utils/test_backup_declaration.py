@@ -127,6 +127,18 @@ def test_sftp(address, server):
     assert made["ssh_key"] == KEY.replace("\r", "") + "\n"
 
 
+def test_what_servers_know_together():
+    full = {"job": "backup", "at": 200, "words": "full", "remedy": ""}
+    overdue = {"job": "proof", "at": 100, "words": "overdue", "remedy": ""}
+    own = {"site": "", "knows_repository": False, "last": {"backup": 100, "proof": 100}, "problems": [full, overdue]}
+    other = {"site": "site-1", "knows_repository": True, "last": {"backup": 300, "proof": 100}, "problems": []}
+    known = role("backup", **{"__backup_seen": own})
+    alone, both = (configure(known, answers=[own, one]) for one in ({"unreachable": True}, other))
+    assert (alone["site"][:7], alone["knows_repository"], len(alone["problems"])) == ("site-20", False, 2)
+    assert (both["site"], both["knows_repository"]) == ("site-1", True)
+    assert [one["words"] for one in both["problems"]] == ["overdue"]
+
+
 def refusal(declared=LEAST, hosts=("web1", "web2", "db1"), **given):
     topology = build(short(ha_web_backup=declared, **DATABASE)).as_dict()
     known = role("backup", ha_web_topology=topology, ansible_play_hosts_all=list(hosts), **given)

@@ -138,7 +138,7 @@ def test_wrong_password_and_absent_repository(server):
     shutil.rmtree(server.repository)
     assert failure(back_up, server).cause == failure(jobs.refresh, server.settings).cause == "absent"
     assert not server.repository.exists()
-    assert [words for words, _remedy in status.problems(server.settings)][-1].endswith("does not exist")
+    assert list(status.problems(server.settings))[-1]["words"].endswith("does not exist")
 
 
 def test_full_repository_loses_nothing_and_can_be_read(server):
