@@ -27,3 +27,5 @@ bugfixes:
   - >-
     rehearse_failover and switchover - the run reports if the measurement ends before a slow controller has finished. An
     interface that a rehearsal takes down comes up again, however slow the director is.
+  - >-
+    On a busy host, modules could miss the output of a program. A drain then failed with ``Expecting value``.

@@ -209,6 +209,7 @@ def test_release(cluster: Cluster) -> None:
     assert len(versions) == 3 if SOAK else versions[0] != versions[-1]
 
 
+@pytest.mark.soak
 def test_release_during_maintenance_and_back(cluster: Cluster, tmp_path: Path) -> None:
     def run(name: str, **given: object) -> str:
         arguments = f"--extra-vars={json.dumps({'application': 'notes', **given})}"
