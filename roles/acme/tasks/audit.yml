@@ -6,8 +6,6 @@
 
 - name: Read the state of the certificates
   ansible.builtin.import_tasks: status.yml
-  # A program or a file that is missing is a finding of the next task.
-  ignore_errors: true
 
 - name: Audit the renewal of certificates
   lvs.ha_web.ensure:

@@ -28,6 +28,12 @@
 - name: Read the state of the certificates
   ansible.builtin.import_tasks: status.yml
 
+- name: Check that the state of the certificates is known
+  ansible.builtin.assert:
+    that: __acme_status.rc == 0 or 'WARNING' in __acme_status.stdout
+    fail_msg: "{{ __acme_status.stderr }}"
+    quiet: true
+
 - name: Show the state of the certificates
   ansible.builtin.debug:
     msg: "{{ __acme_status.stdout | lvs.ha_web.readable }}"

@@ -7,5 +7,5 @@
   register: __acme_status
   changed_when: false
   # A certificate with a problem is a result, which the caller reports.
-  failed_when: __acme_status.rc != 0 and __acme_status.stdout is not search('WARNING')
+  failed_when: false
   check_mode: false
