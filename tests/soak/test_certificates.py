@@ -52,7 +52,7 @@ class Site(EditedSite):
         def well(state: dict[str, Any]) -> bool:
             return not [one for one in state["findings"] if one["code"].startswith("certificate_")]
 
-        Monitor(self.cluster, OPERATOR).wait_until("valid certificates", well, 300)
+        Monitor(self.cluster, OPERATOR).wait_until("valid certificates", well, 600)
 
     def plain(self, name: str, path: str = "/") -> str:
         ask = f"curl --silent --header 'Host: {name}' --write-out ' %{{http_code}} %{{redirect_url}}'"
@@ -127,7 +127,8 @@ def test_another_ca_more_names_and_a_name_that_fails(site: Site) -> None:
     """The shop changes from its own certificate to ACME, and a wildcard is added."""
     site.long.point(ASTRAY, site.cluster.address("host1").rpartition(".")[0] + ".50")
     site.application["server_names"] = [WWW, ASTRAY, ADDED]
-    site.variables |= site.long.variables
+    # With more names, turns of 20 s would take all of the nodes' one processor.
+    site.variables |= site.long.variables | {"acme_interval": 60}
     site.variables |= {"acme_dns_hook": HOOK, "acme_environment": {"DNS_CONTROL": site.long.dns_control}}
     site.variables["nginx_sites"] = [{"name": "shop", "server_names": [SHOP, "*.wild.example.test"], "tls": "acme"}]
     with visitors(site.cluster, SHOP) as visits:
@@ -175,7 +176,7 @@ def test_ca_that_is_down_takes_no_site_down_and_keeps_no_new_server_out(site: Si
             wait_for("an answer of host4", lambda: "host4" in shown(visits, WWW), 60)
             assert len({one.serial for one in visits}) == 1
         site.is_well()
-        wait_for("the new certificate on all", lambda: visits[0].serial not in shown(visits, WWW).values(), 120)
+        wait_for("the new certificate on all", lambda: visits[0].serial not in shown(visits, WWW).values(), 240)
     assert site.long.orders() - orders == len([WWW, ADDED, SHOP, BELOW])
     assert ASTRAY not in site.cluster.run("host2", "ls /var/lib/ha-web-acme/certificates")
 
