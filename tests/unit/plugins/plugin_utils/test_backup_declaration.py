@@ -139,8 +139,8 @@ def test_what_servers_know_together():
     assert [one["words"] for one in both["problems"]] == ["overdue"]
 
 
-def refusal(declared=LEAST, hosts=("web1", "web2", "db1"), **given):
-    topology = build(short(ha_web_backup=declared, **DATABASE)).as_dict()
+def refusal(declared=True, hosts=("web1", "web2", "db1"), **given):
+    topology = build(short(ha_web_backup=declared and LEAST, **DATABASE)).as_dict()
     known = role("backup", ha_web_topology=topology, ansible_play_hosts_all=list(hosts), **given)
     return configure(known, of_playbook=True)["errors"]
 
@@ -148,7 +148,7 @@ def refusal(declared=LEAST, hosts=("web1", "web2", "db1"), **given):
 @pytest.mark.parametrize(
     ("given", "words"),
     [
-        ({"declared": None}, "ha_web_backup: is not in the inventory"),
+        ({"declared": False}, "ha_web_backup: is not in the inventory"),
         ({"backup_now": "now"}, 'backup_now: "now" is neither true nor false'),
         ({"restore_site": "yes", "prove_now": True}, "one thing at a time"),
         ({"restore_database": "shop", "restore_folder": "/srv"}, "one thing at a time"),
