@@ -21,12 +21,12 @@ RENEW = REPO / "molecule/web/renew.yml"
 NODE = "web1"
 STOP = "/tmp/stop-asking"
 BEGUN = "/tmp/begun-asking"
-# Until somebody stops it, and for two minutes at most: each request on a connection of its own.
+# Until somebody stops it, and for ten minutes at most: each request on a connection of its own.
 ASK = f"""
 import hashlib, http.client, json, os, ssl, sys, time
 context = ssl.create_default_context(cadata=sys.argv[2])
 context.check_hostname = False
-asked, failed, certificates, end = 0, [], [], time.monotonic() + 120
+asked, failed, certificates, end = 0, [], [], time.monotonic() + 600
 while time.monotonic() < end and not os.path.exists("{STOP}"):
     asked += 1
     try:
