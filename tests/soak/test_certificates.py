@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
@@ -191,16 +192,17 @@ def test_second_run_changes_nothing_and_the_audit_agrees(site: Site) -> None:
 def test_servers_without_a_database_make_one_backup_that_brings_the_certificates_back(site: Site) -> None:
     cluster, servers = site.cluster, [*THREE, "host4"]
     serial, orders = served_by_all(cluster, WWW, servers), site.long.orders()
-    site.variables["ha_web_backup"] = backup_server.start(cluster) | {"schedule": "minutely"}
-    site.run("site", "--tags=backup")
-    journal = "journalctl --output=cat --unit='ha-web-task@backup*'"
-    wait_for("a server that leaves it to another", lambda: "Another server" in cluster.run("host2", journal), 400, 5)
-    del site.variables["ha_web_backup"]["schedule"]
-    site.run("site", "--tags=backup")
-    planned = re.findall(r"planned=(\d+)", cluster.run("host1", "ha-web-backup restic snapshots --json"))
-    assert len(set(planned)) == len(planned) > 0
     for host in servers:
-        cluster.run(host, "systemctl stop ha-web-acme.timer ha-web-acme; rm -r /var/lib/ha-web-acme")
+        cluster.run(host, "systemctl stop ha-web-acme.timer ha-web-acme")
+    del site.variables["acme_interval"]
+    site.variables["ha_web_backup"] = backup_server.start(cluster)
+    site.run("site", "--tags=backup")
+    # As the scheduler starts them.
+    with ThreadPoolExecutor() as pool:
+        first, second = pool.map(lambda host: cluster.run(host, "HA_WEB_PLANNED=60 ha-web-backup backup"), THREE[:2])
+    assert ("Made the backup" in first, second) == (True, "Another server has made this backup.\n")
+    for host in servers:
+        cluster.run(host, "rm -r /var/lib/ha-web-acme")
     site.run("backups", restore_site=True, restore_overwrite=True)
     for host in servers:
         cluster.run(host, "nginx -t && systemctl restart nginx")
