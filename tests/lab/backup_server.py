@@ -21,8 +21,9 @@ systemctl start ssh
 def start(cluster: Cluster) -> dict[str, str]:
     """Return the value of ha_web_backup."""
     cluster.run(cluster.client, _SETUP)
+    address = cluster.run(cluster.client, "hostname --all-ip-addresses").split()[0]
     return {
-        "repository": f"sftp:vault@{cluster.address(cluster.client)}:/vault/site",
+        "repository": f"sftp:vault@{address}:/vault/site",
         "password": "of the lab's repository",
         "ssh_key": cluster.run(cluster.client, "cat /home/vault/.ssh/key"),
         "ssh_host_key": cluster.run(cluster.client, "cat /etc/ssh/ssh_host_ed25519_key.pub"),
