@@ -5,9 +5,12 @@
 
 from __future__ import annotations
 
+import json
 import os
+from base64 import b64encode
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
+from dataclasses import replace
 from typing import Any
 
 from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure, AnsibleError
@@ -19,7 +22,7 @@ from ..plugin_utils._steps.apply import Applier, FailedError
 from ..plugin_utils._steps.audit import said
 from ..plugin_utils._steps.footprint import footprint
 from ..plugin_utils._steps.model import Step, StepError, flushed, steps, tree
-from ..plugin_utils._steps.questions import question
+from ..plugin_utils._steps.questions import checksum, question
 from ..plugin_utils._steps.render import render
 
 # All other steps are modules without an action of their own.
@@ -43,61 +46,71 @@ class ActionModule(ActionBase):
     _requires_connection = True
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Ask the host once, then run what is left to do, one action after the other."""
+        """Ask the host once, then do what is left."""
         super().run(tmp, task_vars)
-        variables, given = task_vars or {}, plain(self._task.args)
+        self._variables, given = task_vars or {}, plain(self._task.args)
         try:
             declared = steps(given)
         except StepError as error:
             raise AnsibleActionFail(str(error)) from error
         if "role" in given or "audit" in given:
             declared = [one for step in declared for one in self._files(step)]
-        contents = []
-        for step in declared:
-            with _naming(step):
-                contents.append(self._content(step, variables))
-        asked: dict[str, Any] = {"steps": list(map(question, declared, contents))}
-        if "role" in given and "audit" not in given and any(step.present for step in declared):
-            asked["role"] = footprint(given["role"], declared)
+        self._steps = [self._with_content(step) for step in declared]
+        recorded = "role" in given and "audit" not in given and any(step.present for step in declared)
+        self._role = {"role": footprint(given["role"], declared)} if recorded else {}
 
-        def ask() -> list[dict[str, Any]]:
-            answer = self._execute_module(module_args=dict(asked), task_vars=variables)
-            if answer.get("failed"):
-                raise FailedError(answer)
-            return list(answer["there"])
-
-        applier = Applier(ask, lambda step: self._do(step, variables), self._task.check_mode)
+        applier = Applier(self, self._task.check_mode, self._task.diff)
         result = applier.result
         try:
             if "audit" in given:
-                # Only queries the host: _do, the one way to an action that writes, is not reached.
-                result["said"] = said(given["audit"], declared, contents, ask())
+                # Only queries the host: make and do, the ways to write, are not reached.
+                result["said"] = said(given["audit"], self._steps, self.ask())
             else:
-                # Another user than root may be unable to validate a file that was transferred for it.
-                durable = [
-                    flushed(step)
-                    if known is not None and ("role" in given or step.arguments.get("owner") == "root")
-                    else step
-                    for step, known in zip(declared, contents)
-                ]
-                applier.apply(durable, given.get("reload", True))
+                applier.apply(self._steps, given.get("reload", True))
         except FailedError as failure:
             result = {**failure.result, **result, "failed": True}
         return {**result, "changed": bool(result["changed_names"] or result["unread"])}
+
+    def ask(self) -> list[dict[str, Any]]:
+        checksums = json.dumps([checksum(step) for step in self._steps])
+        answer = self._module(questions=list(map(question, self._steps)), checksums=checksums, **self._role)
+        if answer.get("failed"):
+            raise FailedError(answer)
+        return list(answer["there"])
+
+    def make(self, changes: list[dict[str, Any]], contents: list[bytes]) -> dict[str, Any]:
+        return self._module(changes=changes, contents=json.dumps([b64encode(one).decode() for one in contents]))
+
+    def do(self, step: Step) -> dict[str, Any]:
+        if step.action not in _ACTIONS:
+            module = f"ansible.builtin.{step.action}"
+            return dict(self._execute_module(module, dict(step.arguments), task_vars=self._variables))
+        # Another user than root may be unable to validate a file that was transferred for it.
+        durable = step.content is not None and (self._role or step.arguments.get("owner") == "root")
+        with _naming(step):
+            return self._action(flushed(step) if durable else step)
+
+    def _module(self, **arguments: Any) -> dict[str, Any]:
+        done = self._execute_module(module_args={"steps": [], **arguments}, task_vars=self._variables)
+        return {key: value for key, value in done.items() if key != "invocation"}
+
+    def _with_content(self, step: Step) -> Step:
+        with _naming(step):
+            return replace(step, content=self._content(step))
 
     def _files(self, step: Step) -> Iterable[Step]:
         """Return the step; for one that copies what a folder holds, a step for each file."""
         source = step.arguments.get("src", "") if step.action == "copy" else ""
         return tree(step, self._find_needle("files", source)) if source.endswith("/") else [step]
 
-    def _content(self, step: Step, variables: dict[str, Any]) -> bytes | None:
+    def _content(self, step: Step) -> bytes | None:
         """Return the content that a file should have, or None if only its action can tell."""
         given = step.arguments
         if step.action == "template":
             if "src" not in given:
                 raise AnsibleActionFail("src is required")
             source = self._find_needle("templates", given["src"])
-            return render(self._templar, self._loader, source, given, {**variables, **step.variables})
+            return render(self._templar, self._loader, source, given, {**self._variables, **step.variables})
         if step.action == "copy" and isinstance(given.get("content"), str):
             return bytes(to_bytes(given["content"]))
         if step.action == "copy" and "src" in given and not given.get("remote_src"):
@@ -107,17 +120,7 @@ class ActionModule(ActionBase):
                     return file.read()
         return None
 
-    def _do(self, step: Step, variables: dict[str, Any]) -> dict[str, Any]:
-        if step.action in _ACTIONS:
-            with _naming(step):
-                return self._action(step, variables)
-        if step.action == "sysctl":
-            # ansible-core has no module for it, so the module ensure does it.
-            return dict(self._execute_module(module_args={"steps": [{"sysctl": step.arguments}]}, task_vars=variables))
-        module = f"ansible.builtin.{step.action}"
-        return dict(self._execute_module(module_name=module, module_args=dict(step.arguments), task_vars=variables))
-
-    def _action(self, step: Step, variables: dict[str, Any]) -> dict[str, Any]:
+    def _action(self, step: Step) -> dict[str, Any]:
         """Run an action of Ansible as if it were the task."""
         task = self._task.copy()
         task.args = dict(step.arguments)
@@ -131,5 +134,5 @@ class ActionModule(ActionBase):
             templar=self._templar,
         )
         # The action template appends to the search path, which later steps must not inherit.
-        search_path = list(variables.get("ansible_search_path", ()))
-        return dict(action.run(task_vars={**variables, "ansible_search_path": search_path, **step.variables}))
+        search_path = list(self._variables.get("ansible_search_path", ()))
+        return dict(action.run(task_vars={**self._variables, "ansible_search_path": search_path, **step.variables}))

@@ -41,7 +41,9 @@ def make_folder(path: str, mode: int = 0o755) -> None:
     flush(parent)
 
 
-def replace(path: str, text: str, mode: int = 0o644, *, durable: bool = True) -> None:
+def replace(
+    path: str, text: str | bytes, mode: int = 0o644, *, durable: bool = True, owner: tuple[int, int] | None = None
+) -> None:
     """Write a file so that nobody reads half of it.
 
     Args:
@@ -52,9 +54,11 @@ def replace(path: str, text: str, mode: int = 0o644, *, durable: bool = True) ->
     """
     handle, temporary = tempfile.mkstemp(dir=os.path.dirname(path), prefix=".")
     try:
-        with os.fdopen(handle, "w", encoding="utf-8") as file:
-            file.write(text)
+        with os.fdopen(handle, "wb") as file:
+            file.write(text.encode() if isinstance(text, str) else text)
             file.flush()
+            if owner:
+                os.fchown(handle, *owner)
             os.fchmod(handle, mode)
             if durable:
                 os.fsync(handle)

@@ -4,7 +4,7 @@
 
 An answer has ``done``, and as far as they apply:
     differs   how, in words
-    missing   the path is not there
+    missing   the path is not there; obstructed: something of another kind is
     edited    the file holds something else
     unset     kernel parameters that are wrong, now or at boot
     files     those of a directory that is purged
@@ -22,11 +22,11 @@ import pwd
 import re
 import stat
 import time
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime, timezone
 from typing import Any
 
-from ._found.node import Run, parameter
+from ._found.node import Run, names, parameter
 
 Wanted = Mapping[str, Any]
 Answer = dict[str, Any]
@@ -40,9 +40,9 @@ _KINDS = {"file": stat.S_ISREG, "directory": stat.S_ISDIR, "link": stat.S_ISLNK}
 
 def answers(asked: Sequence[tuple[Wanted, str | None]], run: Run) -> list[Answer]:
     """Return an answer for each step: what is wanted, with the checksum of its content."""
-    names = [wanted["path"] for wanted, _checksum in asked if wanted["kind"] == "unit"]
-    names += [name for wanted, _checksum in asked for key in _READ for name in wanted[key].values()]
-    units = _units(names, run) if names else {}
+    named = [wanted["path"] for wanted, _checksum in asked if wanted["kind"] == "unit"]
+    named += [name for wanted, _checksum in asked for key in _READ for name in wanted[key].values()]
+    units = _units(named, run) if named else {}
     return [{**_answer(wanted, checksum, units, run), **readers(wanted, units)} for wanted, checksum in asked]
 
 
@@ -76,15 +76,15 @@ def _path(wanted: Wanted, checksum: str | None) -> Answer:
         # As for the module file, a directory may lie elsewhere.
         found = os.stat(path, follow_symlinks=kind == "directory")
         if not _KINDS[kind](found.st_mode):
-            return _differs(f"is not a {kind}")
+            return {**_differs(f"is not a {kind}"), "obstructed": True}
         edited = bool(checksum) and hashlib.sha256(_bytes(path)).hexdigest() != checksum
     except OSError as error:
         return {**_differs(f"cannot be read: {error.strerror}"), "missing": True}
     answer = _compared(
         {**wanted, **({"mode": wanted["mode"].zfill(4)[-4:]} if "mode" in wanted else {})},
         mode=[f"{stat.S_IMODE(found.st_mode):04o}"],
-        owner=_names(pwd.getpwuid, found.st_uid),
-        group=_names(grp.getgrgid, found.st_gid),
+        owner=names(pwd.getpwuid, found.st_uid),
+        group=names(grp.getgrgid, found.st_gid),
         src=[os.readlink(path) if kind == "link" else ""],
     )
     if wanted["purge"]:
@@ -101,7 +101,7 @@ def _account(wanted: Wanted) -> Answer:
         user = pwd.getpwnam(wanted["path"])
     except KeyError:
         return _differs(f"there is no such {wanted['kind']}")
-    group = _names(grp.getgrgid, user.pw_gid)
+    group = names(grp.getgrgid, user.pw_gid)
     return _compared(wanted, uid=[str(user.pw_uid)], group=group, shell=[user.pw_shell], home=[user.pw_dir])
 
 
@@ -109,13 +109,6 @@ def _compared(wanted: Wanted, **found: list[str]) -> Answer:
     """Compare what is found, in all its spellings, with what is wanted."""
     wrong = [key for key, spellings in found.items() if key in wanted and wanted[key] not in spellings]
     return _differs(*(f"its {key} is {found[key][0]}, declared is {wanted[key]}" for key in wrong))
-
-
-def _names(entry: Callable[[int], Sequence[Any]], number: int) -> list[str]:
-    try:
-        return [entry(number)[0], str(number)]
-    except KeyError:
-        return [str(number)]
 
 
 def _packages(wanted: Wanted) -> Answer:
@@ -144,9 +137,9 @@ def _bytes(path: str) -> bytes:
         return file.read()
 
 
-def _units(names: Iterable[str], run: Run) -> dict[str, dict[str, str]]:
+def _units(named: Iterable[str], run: Run) -> dict[str, dict[str, str]]:
     """Return the properties of units by the names that were asked for; nothing where there is no systemd."""
-    asked = list(dict.fromkeys(names))
+    asked = list(dict.fromkeys(named))
     show = ["systemctl", "show", "--timestamp=us+utc", f"--property={','.join(_PROPERTIES)}"]
     code, said = run([*show, "--", *asked], False)
     # In their order, a blank line between them.

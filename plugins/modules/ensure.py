@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Reports which of several steps are pending."""
+"""Reports which of several steps are pending, or makes a batch of changes."""
 
 from __future__ import annotations
 
@@ -13,8 +13,10 @@ version_added: 0.3.0
 author:
   - The lvs.ha_web authors (@lvs)
 description:
-  - Queries the host once about all steps, instead of one to three times for each. Then it runs Ansible's own actions,
-    with their validation, check mode and diff, in order for the steps that differ.
+  - Queries the host once about all steps, instead of one to three times for each. Then it does the steps that differ,
+    in order, with validation, check mode and diff.
+  - Files, directories and the starts of units travel together in one call. Ansible's own action runs for packages,
+    users, files above 1 MiB, and for steps with arguments that the query cannot compare.
   - Changes are synced to disk before a unit is enabled, started or reloaded, and when the task ends.
   - A file is up to date if it is a regular file with the same content, mode, owner and group. SELinux labels and file
     system attributes are not compared.
@@ -136,12 +138,26 @@ options:
         description: V(false) skips the step.
         type: bool
         default: true
-      wanted:
-        description: Set by the action plugin.
-        type: dict
-      checksum:
-        description: Set by the action plugin.
-        type: str
+  questions:
+    description: Internal. The action plugin sets it.
+    type: list
+    elements: dict
+    default: []
+    version_added: 0.5.0
+  checksums:
+    description: Internal. The action plugin sets it.
+    type: str
+    version_added: 0.5.0
+  changes:
+    description: Internal. The action plugin sets it.
+    type: list
+    elements: dict
+    default: []
+    version_added: 0.5.0
+  contents:
+    description: Internal. The action plugin sets it.
+    type: str
+    version_added: 0.5.0
 attributes:
   action:
     description: Renders templates on the controller.
@@ -197,47 +213,68 @@ said:
   version_added: 0.4.0
 """
 
+import json
+from base64 import b64decode
+from typing import Any
+
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lvs.ha_web.plugins.module_utils import _sysctl
 from ansible_collections.lvs.ha_web.plugins.module_utils._found import model, node, record
+from ansible_collections.lvs.ha_web.plugins.module_utils._step_changes import ValidationError, diff, make
 from ansible_collections.lvs.ha_web.plugins.module_utils._step_state import answers
 
 _ACTIONS = ("template", "copy", "file", "systemd_service", "apt", "user", "group", "sysctl")
-# The module reads wanted, checksum and sysctl. All else that a user gives is the action plugin's.
+# Steps are the action plugin's.
 _STEP = {
-    **{name: {"type": "dict"} for name in (*_ACTIONS, "vars", "wanted")},
+    **{name: {"type": "dict"} for name in (*_ACTIONS, "vars")},
     **{name: {"type": "bool", "default": True} for name in ("when", "present", "diff")},
     **{name: {"type": "raw"} for name in ("read_by", "restarts", "watch")},
     **{name: {"type": "str"} for name in ("status", "purge")},
     "secret": {"type": "bool", "default": False, "no_log": False},
     "each": {"type": "list", "elements": "raw"},
     "keep": {"type": "list", "elements": "str"},
-    # The checksum of a short secret would give it away.
-    "checksum": {"type": "str", "no_log": True},
 }
 
 
+def change(module: AnsibleModule) -> None:
+    """Make the changes in order, until one fails."""
+    diffs: list[dict[str, Any]] = []
+    contents = map(b64decode, json.loads(module.params["contents"]))
+    for made, (one, content) in enumerate(zip(module.params["changes"], contents)):
+        try:
+            diffs += [diff(one, content)] if one.get("diff") else []
+            if not module.check_mode:
+                make(one, content)
+        except (node.RefusedError, OSError) as error:
+            details = error.details if isinstance(error, ValidationError) else {}
+            module.fail_json(msg=str(error), made=made, diff=diffs, **details)
+    module.exit_json(changed=True, diff=diffs)
+
+
+def query(module: AnsibleModule) -> None:
+    """Record the role's previous state, and report the state of each step."""
+    given = module.params
+    try:
+        if given["role"] and not module.check_mode:
+            record.extend(model.Spec.of(given["role"]), node.execute)
+        there = answers(list(zip(given["questions"], json.loads(given["checksums"]))), node.execute)
+    except (node.RefusedError, OSError) as error:
+        module.fail_json(msg=str(error))
+    module.exit_json(changed=False, there=there)
+
+
 def main() -> None:
-    """Record the role's previous state and report the state of each step, or set kernel parameters."""
     module = AnsibleModule(
         argument_spec={
             "steps": {"type": "list", "elements": "dict", "required": True, "options": _STEP},
             **{name: {"type": "dict"} for name in ("role", "audit")},
             **{name: {"type": "bool", "default": True} for name in ("present", "reload")},
+            **{name: {"type": "list", "elements": "dict", "default": []} for name in ("questions", "changes")},
+            # Lists in JSON: Ansible would search the result for each item. A short secret's checksum gives it away.
+            **{name: {"type": "str", "no_log": True} for name in ("checksums", "contents")},
         },
         supports_check_mode=True,
     )
-    steps = module.params["steps"]
-    parameters = [one["sysctl"] for one in steps if one["sysctl"]]
-    try:
-        if module.params["role"] and not module.check_mode:
-            record.extend(model.Spec.of(module.params["role"]), node.execute)
-        for one in () if module.check_mode else parameters:
-            _sysctl.apply(one["sysctl_file"], one["values"])
-        there = answers([(one["wanted"], one["checksum"]) for one in steps if one["wanted"]], node.execute)
-    except (node.RefusedError, OSError) as error:
-        module.fail_json(msg=str(error))
-    module.exit_json(changed=bool(parameters), there=there)
+    (change if module.params["changes"] else query)(module)
 
 
 if __name__ == "__main__":

@@ -101,4 +101,5 @@ NODE_STACK = (
     "python3-prometheus-client",
     "logrotate",
     *("restic", "uacme", "pebble"),
+    *("openssh-server", "sudo"),
 )

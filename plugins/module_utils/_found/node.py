@@ -13,6 +13,7 @@ import shutil
 import stat
 import tempfile
 from collections.abc import Callable, Iterable, Sequence
+from typing import Any
 
 from .. import _command
 from .._atomic_write import flush, make_folder, replace
@@ -179,6 +180,14 @@ def exists(kind: str, name: str) -> bool:
     except KeyError:
         return False
     return True
+
+
+def names(entry_of: Callable[[int], Sequence[Any]], number: int) -> list[str]:
+    """Return the name of a user or group, if it has one, and its number."""
+    try:
+        return [entry_of(number)[0], str(number)]
+    except KeyError:
+        return [str(number)]
 
 
 # Packages and units

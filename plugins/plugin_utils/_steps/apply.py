@@ -5,11 +5,12 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from itertools import takewhile
-from typing import Any
+from typing import Any, NamedTuple, Protocol
 
+from . import batch
 from .model import Step
 from .questions import parameters, strays
 
@@ -28,12 +29,37 @@ class FailedError(Exception):
         self.result = result
 
 
-class Applier:
-    """One task's work. ``ask`` returns the host's answers (module_utils/_step_state.py); ``do`` runs a step."""
+class Host(Protocol):
+    """Each of these is one call at least."""
 
-    def __init__(self, ask: Callable[[], list[Result]], do: Callable[[Step], Result], check: bool) -> None:
+    def ask(self) -> list[Result]:
+        """Return an answer for each step: module_utils/_step_state.py."""
+
+    def make(self, changes: list[Result], contents: list[bytes]) -> Result:
+        """Make changes in order, until one fails; ``made`` is the number of those before."""
+
+    def do(self, step: Step) -> Result:
+        """Run a step's action."""
+
+
+class _Queued(NamedTuple):
+    """A change that waits for its batch; ``reported`` changes came before it."""
+
+    change: Result
+    title: str
+    reported: int
+    content: bytes = b""
+    secret: bool = False
+    remedy: str = ""
+
+
+class Applier:
+    """One task's work. Changes wait in a batch until an action must run, or the task ends."""
+
+    def __init__(self, host: Host, check: bool, diff: bool = False) -> None:
         self.result: Result = {"changed_names": [], "changes": [], "unread": [], "diff": []}
-        self._ask, self._do, self._check = ask, do, check
+        self._host, self._check, self._diff = host, check, diff
+        self._queue: list[_Queued] = []
         self._enabled: list[str] = []
         # Whether systemd has to read the files of its units, and whether it just has.
         self._behind = self._fresh = False
@@ -45,7 +71,7 @@ class Applier:
 
         Raises FailedError at the first step that fails.
         """
-        answers = self._ask()
+        answers = self._host.ask()
         stale: dict[str, str] = {}
         for place, step in enumerate(steps):
             answer = answers[place]
@@ -61,9 +87,9 @@ class Applier:
                 stale.setdefault(step.name, "reloaded")
             # Packages bring files, users and units.
             if changed and step.kind == "apt" and not self._check:
-                answers = self._ask()
+                answers = self._host.ask()
         for step in strays(steps, answers):
-            self._run(step)
+            self._run(step, {})
             self._report(step)
         self._daemon_reload()
         stopped = [step.name for step in steps if step.arguments.get("state") == "stopped"]
@@ -71,6 +97,7 @@ class Applier:
         if self.result["changed_names"] or self.result["unread"]:
             self._unsaved |= {_SETTINGS} if any(step.kind == "unit" for step in steps) else set()
             self._save()
+        self._send()
 
     def _step(self, step: Step, answer: Mapping[str, Any]) -> bool:
         if self._check and self._awaits(step, answer):
@@ -78,7 +105,7 @@ class Applier:
         if step.kind == "sysctl":
             values = parameters(step)
             unset = {name: values[name] for name in answer["unset"]}
-            return self._run(Step("sysctl", {"sysctl_file": step.name, "values": unset}))
+            return self._run(Step("sysctl", {"sysctl_file": step.name, "values": unset}), answer)
         if step.kind == "unit":
             self._behind |= bool(answer.get("reload")) and not self._fresh
             self._save()
@@ -88,7 +115,7 @@ class Applier:
                 return True
         if "missing" in answer:
             step = replace(step, arguments={**step.if_new, **step.arguments})
-        changed = self._run(step)
+        changed = self._run(step, answer)
         self._behind |= changed and "/systemd/" in step.name
         return changed
 
@@ -117,30 +144,25 @@ class Applier:
         self.result["changes"].append(step.title)
 
     def _enable(self, units: list[str]) -> None:
-        """Enable units in one call: one by one, each would cost a daemon-reload.
-
-        If that fails, the step of the faulty unit reports it.
-        """
+        """Enable units in one call: one by one, each would cost a daemon-reload."""
         self._save()
-        if not self._check and not self._systemctl("enable", "--no-reload", "--", *units).get("failed"):
+        if not self._check:
+            self._command(f"enable {', '.join(units)}", "systemctl", "enable", "--no-reload", "--", *units)
             self._enabled += units
             self._behind = True
 
     def _unit(self, step: Step) -> None:
         """Start or reload a unit whose state is known: the module would ask systemd for it several times."""
-        verb = _VERBS.get(step.arguments.get("state", ""))
-        if not verb:
-            self._run(step)
-        elif not self._check and (done := self._systemctl(verb, "--", step.name)).get("failed"):
-            raise FailedError({"msg": f"Could not {step.title}: {done.get('stderr') or done.get('msg')}"})
+        if verb := _VERBS.get(step.arguments.get("state", "")):
+            self._command(step.title, "systemctl", verb, "--", step.name)
+        else:
+            self._run(step, {})
 
     def _save(self) -> None:
         """Wait until what has been changed is on the disk."""
-        if self._unsaved and not self._check:
-            done = self._do(Step("command", {"argv": ["sync", "--file-system", "--", *sorted(self._unsaved)]}))
-            if done.get("failed"):
-                reason = done.get("stderr") or done.get("msg")
-                raise FailedError({"msg": f"Could not sync changes to disk: {reason}. Fix the disk and run again."})
+        if self._unsaved:
+            sync = ("sync", "--file-system", "--", *sorted(self._unsaved))
+            self._command("sync changes to disk", *sync, remedy=". Fix the disk and run again.")
         self._unsaved = set()
 
     def _note_unsaved(self, step: Step) -> None:
@@ -154,22 +176,47 @@ class Applier:
 
     def _daemon_reload(self) -> None:
         if self._behind and not self._check:
-            done = self._systemctl("daemon-reload")
-            if done.get("failed"):
-                raise FailedError({**done, "msg": f"Could not reload systemd: {done.get('stderr') or done.get('msg')}"})
+            self._command("reload systemd", "systemctl", "daemon-reload")
             self._behind, self._fresh = False, True
 
-    def _systemctl(self, *words: str) -> Result:
-        return self._do(Step("command", {"argv": ["systemctl", *words]}))
+    def _command(self, title: str, *argv: str, remedy: str = "") -> None:
+        if not self._check:
+            command = {"kind": "command", "argv": list(argv)}
+            self._queue.append(_Queued(command, title, len(self.result["changes"]), remedy=remedy))
 
-    def _run(self, step: Step) -> bool:
-        done = self._do(step)
-        if done.get("failed"):
-            shown = {"msg": "the error is hidden, because the step handles a secret"} if step.secret else done
-            raise FailedError({**shown, "msg": f"Could not {step.title}: {shown.get('msg', 'failed')}"})
-        if step.diff and not step.secret:
-            diff = done.get("diff") or []
+    def _run(self, step: Step, answer: Mapping[str, Any]) -> bool:
+        shown = self._diff and step.diff and not step.secret and step.kind != "sysctl"
+        if change := batch.change(step, answer):
+            queued = {**change, "diff": shown}, step.title, len(self.result["changes"]), step.content or b""
+            self._queue.append(_Queued(*queued, step.secret))
+        else:
+            self._send()
+            done = self._host.do(step)
+            if done.get("failed"):
+                raise _failure(done, step.title, step.secret)
+            diff = (shown and done.get("diff")) or []
             self.result["diff"] += diff if isinstance(diff, list) else [diff]
-        if done.get("changed"):
-            self._note_unsaved(step)
-        return bool(done.get("changed"))
+            if not done.get("changed"):
+                return False
+        self._note_unsaved(step)
+        return True
+
+    def _send(self) -> None:
+        queue, self._queue = self._queue, []
+        if not queue or (self._check and not self._diff):
+            return
+        done = self._host.make([one.change for one in queue], [one.content for one in queue])
+        self.result["diff"] += done.pop("diff", [])
+        if done.get("failed"):
+            # Without the number, the module itself has failed, and may show any of the batch.
+            made = done.pop("made", None)
+            failed = queue[made or 0]
+            for key in ("changed_names", "changes"):
+                del self.result[key][failed.reported :]
+            secret = any(one.secret for one in (queue if made is None else [failed]))
+            raise _failure(done, failed.title, secret, failed.remedy)
+
+
+def _failure(done: Result, title: str, secret: bool, remedy: str = "") -> FailedError:
+    shown = {"msg": "the error is hidden, because the step handles a secret"} if secret else done
+    return FailedError({**shown, "msg": f"Could not {title}: {shown.get('msg', 'failed')}{remedy}"})

@@ -13,17 +13,17 @@ from .questions import parameters, strays
 Answer = Mapping[str, Any]
 
 
-def said(
-    more: Mapping[str, Any], steps: Sequence[Step], contents: Sequence[bytes | None], answers: Sequence[Answer]
-) -> dict[str, Any]:
+def said(more: Mapping[str, Any], steps: Sequence[Step], answers: Sequence[Answer]) -> dict[str, Any]:
     """Return how a host's answers differ from the steps, beside what the role asks ``more``."""
     problems = [problem for step, answer in zip(steps, answers) for problem in _problems(step, answer)]
     problems += [_problem(step.name, "exists, but is not declared") for step in strays(steps, answers)]
     # The audit reads these files, to tell the line that differs, or what a daemon makes of them.
     files = [
         {"path": step.name, "content": content.decode(errors="replace"), "secret": step.secret or not step.diff}
-        for step, content, answer in zip(steps, contents, answers)
-        if content is not None and "missing" not in answer and (answer.get("edited") or "validate" in step.arguments)
+        for step, answer in zip(steps, answers)
+        if (content := step.content) is not None
+        and "missing" not in answer
+        and (answer.get("edited") or "validate" in step.arguments)
     ]
     return {
         **more,

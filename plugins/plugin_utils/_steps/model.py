@@ -50,6 +50,7 @@ class Step:
     """An action with its arguments, and the other keys that the module documents; ``variables`` are its ``vars``.
 
     ``if_new`` are further arguments for a path that is missing: the umask must not decide what a role leaves open.
+    ``content`` is what a file shall hold, where that is known without its action.
     """
 
     action: str
@@ -65,6 +66,7 @@ class Step:
     purge: str = ""
     keep: tuple[str, ...] = ()
     if_new: dict[str, Any] = field(default_factory=dict)
+    content: bytes | None = None
 
     @property
     def names(self) -> tuple[str, ...]:

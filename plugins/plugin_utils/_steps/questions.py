@@ -26,27 +26,22 @@ _SEEN = {
 }
 
 
-def question(step: Step, content: bytes | None) -> dict[str, Any]:
-    """Return what the module is asked about a step whose file shall hold ``content``, where that is known."""
+def question(step: Step) -> dict[str, Any]:
+    """Return what the module is asked about a step."""
     readers = {key: {name: unit(name) for name in getattr(step, key)} for key in ("read_by", "restarts")}
-    return {
-        "wanted": {
-            **wanted(step, content),
-            **readers,
-            "status": step.status,
-            "purge": step.purge,
-            "watch": [*step.watch],
-        },
-        "checksum": None if content is None else hashlib.sha256(content).hexdigest(),
-    }
+    return {**wanted(step), **readers, "status": step.status, "purge": step.purge, "watch": [*step.watch]}
 
 
-def wanted(step: Step, content: bytes | None) -> dict[str, Any]:
+def checksum(step: Step) -> str | None:
+    return None if step.content is None else hashlib.sha256(step.content).hexdigest()
+
+
+def wanted(step: Step) -> dict[str, Any]:
     """Return what the host shall compare; ``kind`` is empty where it cannot tell."""
     given, mode = step.arguments, step.arguments.get("mode", "0644")
     seen = set(given) <= _SEEN[step.action] and isinstance(mode, str) and _MODE.fullmatch(mode)
     # Into a directory goes a file of the source's name.
-    unknown = step.action in ("template", "copy") and (content is None or step.name.endswith("/"))
+    unknown = step.action in ("template", "copy") and (step.content is None or step.name.endswith("/"))
     if not seen or unknown or step.kind in ("touch", "hard"):
         return {"kind": ""}
     if step.kind == "unit":

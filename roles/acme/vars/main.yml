@@ -16,8 +16,7 @@ __acme_steps:
   - copy: {src: ha_web_acme/, dest: "{{ __acme_programs }}/ha_web_acme"}
   - copy: {src: hook, dest: "{{ __acme_programs }}/hook", mode: "0755"}
   - template: {src: ha-web-acme.j2, dest: "{{ __acme_programs }}/ha-web-acme", mode: "0755"}
-  - file: {path: "{{ __acme_command }}", src: "{{ __acme_programs }}/ha-web-acme", state: link, force: true,
-           follow: false}
+  - file: {path: "{{ __acme_command }}", src: "{{ __acme_programs }}/ha-web-acme", state: link, force: true}
   - copy: {content: "{{ __acme_config.script }}", dest: /etc/ha-web-acme/dns-hook, mode: "0700"}
     secret: true
     present: "{{ __acme_config.script | length > 0 }}"

@@ -9,7 +9,7 @@ __exporter_steps_of_all:
   - file: {path: "{item}", state: directory}
     each: ["{{ __exporter_links | dirname }}", "{{ __exporter_links }}"]
     when: "{{ __exporter_config.links | length > 0 }}"
-  - file: {path: "{item[path]}", src: "{item[src]}", state: link, force: true, follow: false}
+  - file: {path: "{item[path]}", src: "{item[src]}", state: link, force: true}
     each: "{{ __exporter_config.links }}"
   # They listen at the management address alone.
   - file: {path: "/etc/systemd/system/{item[unit]}.service.d", state: directory}

@@ -8,7 +8,7 @@ RUN apt-get update \
     && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends ${PACKAGES} \
     && systemctl --quiet mask getty.target systemd-logind.service apt-daily.timer apt-daily-upgrade.timer \
     && cd /lib/systemd/system \
-    && for unit in ipvsadm keepalived nginx apache2 php*-fpm prometheus*; do \
+    && for unit in ipvsadm keepalived nginx apache2 ssh php*-fpm prometheus*; do \
          if [ -e "${unit%.service}.service" ]; then systemctl --quiet disable "${unit%.service}.service"; fi; \
        done \
     && mkdir --parents /etc/systemd/system-generators \

@@ -6,12 +6,14 @@ from __future__ import annotations
 
 import shlex
 import subprocess
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 import pytest
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.apply import Applier, FailedError
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.audit import said
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.batch import change
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.footprint import footprint
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.model import Step, StepError, flushed, steps
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.questions import wanted
@@ -92,7 +94,7 @@ def test_the_audit_lists_the_units_that_have_a_status() -> None:
     declared = [{"systemd_service": {"name": "a", "state": "started"}, "status": "true"}]
     for present, expected in ((True, ["a"]), (False, [])):
         read = steps({"steps": declared, "present": present})
-        assert said({}, read, [None], [{"done": True}])["kept"] == expected
+        assert said({}, read, [{"done": True}])["kept"] == expected
 
 
 def test_other_arguments_are_refused() -> None:
@@ -112,7 +114,7 @@ def test_other_arguments_are_refused() -> None:
 def test_what_a_host_can_tell(
     action: str, arguments: dict[str, Any], content: bytes | None, expected: dict[str, Any]
 ) -> None:
-    assert wanted(Step(action, arguments), content) == {"path": "/etc/a", **expected}
+    assert wanted(Step(action, arguments, content=content)) == {"path": "/etc/a", **expected}
 
 
 @pytest.mark.parametrize(
@@ -126,11 +128,11 @@ def test_what_a_host_can_tell(
 )
 def test_what_systemd_can_tell(given: dict[str, Any], unit: str, active: bool | None, enabled: bool | None) -> None:
     expected = {"kind": "unit", "path": unit, "active": active, "enabled": enabled, "masked": None, "anew": False}
-    assert wanted(Step("systemd_service", given), None) == expected
+    assert wanted(Step("systemd_service", given)) == expected
 
 
 def test_a_restart_is_not_for_a_host_to_tell_but_what_systemd_has_read_is() -> None:
-    asked = wanted(Step("systemd_service", {"name": "nginx", "state": "restarted"}), None)
+    asked = wanted(Step("systemd_service", {"name": "nginx", "state": "restarted"}))
     assert (asked["kind"], asked["active"], asked["anew"]) == ("unit", None, True)
 
 
@@ -148,7 +150,7 @@ def test_a_restart_is_not_for_a_host_to_tell_but_what_systemd_has_read_is() -> N
     ],
 )
 def test_where_the_action_itself_must_look(action: str, arguments: dict[str, Any], content: bytes | None) -> None:
-    assert wanted(Step(action, arguments), content) == {"kind": ""}
+    assert wanted(Step(action, arguments, content=content)) == {"kind": ""}
 
 
 @pytest.mark.parametrize(
@@ -246,16 +248,75 @@ def test_only_a_role_decides_the_mode_of_a_new_folder_that_has_none() -> None:
     assert "mode" not in of_role.arguments
 
 
+class Host:
+    """Notes its calls, and refuses the command that has a word."""
+
+    def __init__(self, answers, refused=None):
+        self.answers, self.refused, self.calls = answers, refused, []
+
+    def ask(self):
+        self.calls.append("ask")
+        return self.answers
+
+    def make(self, changes, _contents):
+        names = [one.get("path") or " ".join(one["argv"][:2]) for one in changes]
+        self.calls.append(names)
+        return {"failed": True, "made": names.index(self.refused), "msg": "Job failed"} if self.refused in names else {}
+
+    def do(self, step):
+        self.calls.append(step.action)
+        return {"changed": True}
+
+
 def test_a_reload_is_named_when_it_works_and_when_it_fails() -> None:
     declared = steps({"steps": [{"template": FILE, "read_by": "shop"}]})
     answers = [{"done": False, "readers": ["shop"]}]
-    applier = Applier(lambda: answers, lambda _step: {"changed": True}, check=False)
+    applier = Applier(Host(answers), check=False)
     applier.apply(declared, reload=True)
     assert applier.result["changes"] == ["write file /etc/a", "reload unit shop"]
 
-    def refusing(step: Step) -> dict[str, Any]:
-        return {"changed": True, "failed": "systemctl" in step.arguments.get("argv", ()), "stderr": "Job failed"}
-
+    applier = Applier(Host(answers, refused="systemctl reload-or-restart"), check=False)
     with pytest.raises(FailedError) as failure:
-        Applier(lambda: answers, refusing, check=False).apply(declared, reload=True)
+        applier.apply(declared, reload=True)
     assert failure.value.result["msg"] == "Could not reload unit shop: Job failed"
+    assert applier.result["changes"] == ["write file /etc/a"]
+
+
+@pytest.mark.parametrize("check", [False, True])
+def test_files_and_units_between_two_actions_travel_in_one_call(check: bool) -> None:
+    declared = [
+        {"file": {"path": "/etc/a.d", "state": "directory"}},
+        {"user": {"name": "a"}},
+        {"copy": {"content": "x", "dest": "/etc/a.d/{item}"}, "each": ["b", "c"]},
+        {"systemd_service": {"name": "a", "state": "started", "enabled": True}},
+    ]
+    host = Host([{"done": False}] * 4 + [{"done": False, "disabled": True, "reload": True}])
+    read = [replace(one, content=b"x") if one.kind == "file" else one for one in steps({"steps": declared, "role": {}})]
+    applier = Applier(host, check)
+    applier.apply(read, reload=True)
+    assert applier.result["changed_names"] == ["/etc/a.d", "a", "/etc/a.d/b", "/etc/a.d/c", "a"]
+    sync, units = "sync --file-system", ["systemctl enable", "systemctl daemon-reload", "systemctl start"]
+    real = ["ask", ["/etc/a.d"], "user", ["/etc/a.d/b", "/etc/a.d/c", sync, *units, sync]]
+    assert host.calls == (["ask", "user"] if check else real)
+
+
+WHOLE = {**FILE, "group": "root"}
+
+
+@pytest.mark.parametrize(
+    ("arguments", "content", "answer", "batched"),
+    [
+        (WHOLE, b"", {}, True),
+        (FILE, b"", {"missing": True}, True),
+        (FILE, b"", {}, False),
+        (WHOLE, b"", {"obstructed": True}, False),
+        (WHOLE, None, {}, False),
+        (WHOLE, bytes(2 << 20), {}, False),
+        ({**WHOLE, "backup": True}, b"", {}, False),
+        ({**WHOLE, "dest": "~/a"}, b"", {}, False),
+        ({**WHOLE, "dest": "/home/$USER/a"}, b"", {}, False),
+    ],
+    ids=range(9),
+)
+def test_which_files_need_their_action(arguments, content, answer, batched) -> None:
+    assert bool(change(Step("template", arguments, content=content), answer)) is batched
