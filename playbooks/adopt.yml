@@ -11,12 +11,11 @@
   any_errors_fatal: true
   tasks:
     - name: Check that write_to names a new file
-      ansible.builtin.assert:
+      lvs.ha_web.assert:
         that: named and target is not link_exists
         fail_msg: >-
           {{ target ~ ' exists already. Name another file' if named else 'Name the file to write'
           }}: -e write_to=inventories/site.yml
-        quiet: true
       run_once: true
       vars:
         named: "{{ write_to | default('', true) | string | basename | length > 0 }}"
@@ -39,11 +38,10 @@
         usual: /etc/keepalived/keepalived.conf /etc/ha.d/ldirectord.cf /etc/ldirectord.cf
 
     - name: Check that a configuration was found
-      ansible.builtin.assert:
+      lvs.ha_web.assert:
         that: adopt_read.rc == 0
         fail_msg: >-
           {{ inventory_hostname }} has no configuration of keepalived or ldirectord. Name its file: -e read_from=...
-        quiet: true
 
     - name: Record the director's addresses
       ansible.builtin.set_fact:
@@ -81,10 +79,9 @@
       no_log: true
 
     - name: Check that the inventory was written
-      ansible.builtin.assert:
+      lvs.ha_web.assert:
         that: adopt_written is changed
         fail_msg: "{{ adopt_file }} was not written: {{ adopt_written.msg | default('it exists already') }}"
-        quiet: true
 
     - name: Show the next steps
       ansible.builtin.debug:

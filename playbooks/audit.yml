@@ -123,7 +123,7 @@
       when: (hostvars[item].audit_read.units | default({}))['ha-web-monitor'].ActiveState | default('') == 'active'
 
     - name: Fail if there are findings
-      ansible.builtin.fail:
+      lvs.ha_web.fail:
         msg: "{{ number }} finding{{ (number == '1') | ternary('', 's') }}"
       vars:
         number: "{{ audit_result.findings | length | string }}"

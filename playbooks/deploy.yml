@@ -32,13 +32,13 @@
 
     # Else Ansible would take a server with a full disk for one that is off.
     - name: Test the disk
-      ansible.builtin.raw: "{{ lookup('ansible.builtin.file', 'check_disk.sh') }}"
+      lvs.ha_web.sh:
+        cmd: "{{ lookup('ansible.builtin.file', 'check_disk.sh') }}"
       register: deploy_room
-      changed_when: false
       failed_when: false
 
     - name: Fail if a disk is not writable
-      ansible.builtin.fail:
+      lvs.ha_web.fail:
         msg: "{{ deploy_room.stdout | trim }}"
       any_errors_fatal: true
       when: deploy_room.rc | default(0) != 0

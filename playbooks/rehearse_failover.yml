@@ -47,10 +47,9 @@
       run_once: true
 
     - name: Check that the rehearsal is possible and safe
-      ansible.builtin.assert:
+      lvs.ha_web.assert:
         that: ha_web_rehearsal.errors | length == 0
         fail_msg: "Nothing was broken.\n{{ ha_web_rehearsal.errors | join('\n') }}"
-        quiet: true
       run_once: true
 
     - name: Check that the cluster's data can do without the host
@@ -84,7 +83,7 @@
           changed_when: false
       rescue:
         - name: Fail if the report cannot be written
-          ansible.builtin.fail:
+          lvs.ha_web.fail:
             msg: >-
               Nothing was broken. The report cannot be written to {{ __rehearse_out }}: {{ ansible_failed_result.msg }}
               Choose another folder with rehearse_out.
@@ -105,12 +104,11 @@
       when: not __rehearse_confirmed and not ansible_check_mode
 
     - name: Check the confirmation
-      ansible.builtin.assert:
+      lvs.ha_web.assert:
         that: __rehearse_answer.user_input | default('') | trim | lower == 'yes'
         fail_msg: |-
           Nothing was broken: the rehearsal was not confirmed. Without a terminal, confirm by -e rehearse_confirm=true:
           {{ ha_web_rehearsal.warning }}
-        quiet: true
       run_once: true
       when: not __rehearse_confirmed and not ansible_check_mode
 
@@ -195,17 +193,16 @@
       when: __rehearse_killed is defined
 
     - name: Fail if a step has failed
-      ansible.builtin.fail:
+      lvs.ha_web.fail:
         msg: "{{ __rehearse_trouble | join('\n') }}"
       when: __rehearse_trouble | length > 0
 
     - name: Check the outage against its bound
-      ansible.builtin.assert:
+      lvs.ha_web.assert:
         that: __rehearse_seen.report.verdict == 'held'
         fail_msg: >-
           The outage was {{ __rehearse_seen.report.outage_s }} s, and the bound is {{ __rehearse_plan.bound_s }} s, with
           a tolerance of {{ __rehearse_plan.tolerance }} s. All is restored. {{ __rehearse_file }}.html shows it.
-        quiet: true
 
 - name: Finish the rehearsal
   hosts: "{{ groups | lvs.ha_web.cluster_groups }}"

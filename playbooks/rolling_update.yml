@@ -25,7 +25,7 @@
     wanted: "{{ tier | default('web') }}"
   tasks:
     - name: Check tier, batch and update_tasks
-      ansible.builtin.fail:
+      lvs.ha_web.fail:
         msg: "{{ error }}"
       run_once: true
       when: error | length > 0

@@ -33,10 +33,9 @@
       failed_when: false
 
     - name: Check which director is to release its VIPs
-      ansible.builtin.assert:
+      lvs.ha_web.assert:
         that: wrong | length == 0
         fail_msg: "{{ wrong }}"
-        quiet: true
       run_once: true
       vars: &plan
         back_wanted: "{{ back | default(false) | bool }}"

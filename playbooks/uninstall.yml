@@ -20,12 +20,11 @@
     packages_restore_later: true
   tasks:
     - name: Check that uninstall_confirm is set
-      ansible.builtin.assert:
+      lvs.ha_web.assert:
         that: ansible_check_mode or uninstall_confirm | default(false) | bool
         fail_msg: >-
           This removes the cluster's services from {{ ansible_play_hosts_all | join(', ') }}. Nothing was changed. If
           you mean it, add -e uninstall_confirm=true; --check shows what would go.
-        quiet: true
       run_once: true
 
     - name: Check that no host that stays depends on these

@@ -140,8 +140,8 @@
       rescue:
         - name: Find every refusal in the message
           ansible.builtin.assert:
-            that: item in ansible_failed_result.msg
-            fail_msg: "{{ ansible_failed_result.msg }}"
+            that: item in ansible_failed_result.invocation.reason
+            fail_msg: "{{ ansible_failed_result.invocation.reason }}"
             quiet: true
           loop:
             - 6 errors in the static IPVS table; nothing was changed.

@@ -11,4 +11,12 @@
     # For all hosts and clusters, each with its own variables.
     - name: Validate each host's role variables
       lvs.ha_web.declared:
+      register: ha_web_declared
+      failed_when: false
+      run_once: true
+
+    - name: Check the role variables for errors
+      lvs.ha_web.assert:
+        that: ha_web_declared.msg is not defined
+        fail_msg: "{{ ha_web_declared.msg | default('') }}"
       run_once: true

@@ -25,10 +25,12 @@
       when: "'ha_web_former_acme' in group_names and __acme_config is not defined"
 
     - name: Remove applications' obsolete files and links
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: lvs.ha_web.application
         tasks_from: close
+        apply: {tags: [application, keepalived]}
       tags: [application, keepalived]
+      when: ha_web_topology.applications | length > 0 or 'applications' in ha_web_traces.stdout_lines
 
     - name: Unmount shares that are no longer declared
       ansible.builtin.include_role:

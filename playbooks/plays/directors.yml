@@ -20,25 +20,6 @@
       ansible.builtin.import_tasks: ../tasks/order_by_vips.yml
       tags: [always]
 
-- name: Find the present and former hosts of virtual routers with hosts of their own
-  hosts: "{{ groups | lvs.ha_web.cluster_groups(retired=true) }}"
-  gather_facts: false
-  tags: [keepalived]
-  tasks:
-    - name: Look for a record of such routers
-      ansible.builtin.stat:
-        path: /var/lib/ha-web/vrrp
-        get_attributes: false
-        get_mime: false
-      register: ha_web_router_record
-
-    - name: Group the hosts of such routers
-      ansible.builtin.group_by:
-        key: ha_web_router_hosts
-      changed_when: false
-      when: ha_web_router_record.stat.exists or ha_web_topology.virtual_routers | selectattr('own_hosts')
-        | selectattr('members', 'contains', inventory_hostname) | length > 0
-
 - name: Mute the backups of virtual routers that change
   hosts: &router_hosts "{{ ['ha_web_router_hosts'] | select('in', groups) }}"
   gather_facts: false

@@ -4,28 +4,39 @@
 - name: Find the former hosts of optional tiers and roles
   hosts: "{{ groups | lvs.ha_web.cluster_groups(retired=true) }}"
   gather_facts: false
-  tags: [mariadb, glusterfs, nfs, scheduler, application, backup, nginx]
+  tags: [always]
+  vars:
+    own: "{{ ha_web_topology.nodes[inventory_hostname] | default({'tiers': [], 'roles': []}) }}"
+    optional: [database, arbitrator, replicated_storage, acme, scheduler, backup]
+    former: "{{ ha_web_traces.stdout_lines | select('in', optional) | reject('in', own.tiers + own.roles) }}"
+    has_routers: "{{ 'routers' in ha_web_traces.stdout_lines or ha_web_topology.virtual_routers
+      | selectattr('own_hosts') | selectattr('members', 'contains', inventory_hostname) | length > 0 }}"
   tasks:
+    # Later plays leave out what is neither declared nor found here.
     - name: Look for files of optional tiers and roles
-      ansible.builtin.find:
-        paths: [/etc, /etc/sysctl.d]
-        patterns: [ha-web-database, ha-web-garbd, ha-web-glusterfs, ha-web-scheduler, ha-web-backup, ha-web-acme,
-                   60-ha-web-database.conf]
-        file_type: any
+      lvs.ha_web.sh:
+        cmd: |
+          has() { name=$1; shift; for path; do test ! -e $path || { echo $name; break; }; done; }
+          records=/var/lib/ha-web/found
+          has deployed /var/lib/ha-web
+          has database /etc/ha-web-database
+          has database_client /etc/sysctl.d/60-ha-web-database.conf
+          has arbitrator /etc/ha-web-garbd
+          has replicated_storage /etc/ha-web-glusterfs
+          has acme /etc/ha-web-acme
+          has scheduler /etc/ha-web-scheduler
+          has backup /etc/ha-web-backup
+          has routers /var/lib/ha-web/vrrp
+          has applications /srv/applications
+          has firewall /etc/ha-web-firewall.nft /etc/systemd/system/ha-web-firewall.service \
+            /etc/systemd/system/nftables.service.d/ha-web.conf
+          has nfs $records/nfs /etc/systemd/system/ha-web-storage.service
+          has exporter $records/exporter /etc/systemd/system/prometheus-node-exporter.service.d/ha-web.conf
+          has monitor $records/monitor /etc/ha-web-monitor
       register: ha_web_traces
 
-    - name: Group the hosts that leave a tier
+    - name: Group the hosts that leave a tier, and those of virtual routers with hosts of their own
       ansible.builtin.group_by:
-        key: ha_web_former_{{ item.tier }}
-      loop: "{{ traces | selectattr('path', 'in', ha_web_traces.files | map(attribute='path'))
-        | rejectattr('tier', 'in', own.tiers + own.roles) }}"
-      vars:
-        own: "{{ ha_web_topology.nodes[inventory_hostname] | default({'tiers': [], 'roles': []}) }}"
-        traces:
-          - {tier: database, path: /etc/ha-web-database}
-          - {tier: arbitrator, path: /etc/ha-web-garbd}
-          - {tier: replicated_storage, path: /etc/ha-web-glusterfs}
-          - {tier: acme, path: /etc/ha-web-acme}
-          - {tier: scheduler, path: /etc/ha-web-scheduler}
-          - {tier: backup, path: /etc/ha-web-backup}
+        key: ha_web_{{ item }}
+      loop: "{{ ['former_'] | product(former) | map('join') + (['router_hosts'] if has_routers else []) }}"
       changed_when: false

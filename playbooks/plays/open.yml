@@ -9,9 +9,10 @@
   any_errors_fatal: true
   tasks:
     - name: Load the monitor's secret
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: lvs.ha_web.monitor
         tasks_from: secret
+        apply: {tags: [exporter, monitor]}
       tags: [exporter, monitor]
       when: ha_web_topology.monitor.enabled
 
@@ -20,16 +21,9 @@
   hosts: "{{ ['web', 'ha_web_servers'] | select('in', groups) }}"
   gather_facts: false
   tasks:
-    - name: Check whether the server was deployed before
-      ansible.builtin.stat:
-        path: /var/lib/ha-web
-        get_attributes: false
-        get_mime: false
-      register: ha_web_deployed
-
     - name: Keep a new server out of the pool until the end of the run
       ansible.builtin.include_tasks: ../tasks/hold_new_server.yml
-      when: not ha_web_deployed.stat.exists and not ansible_check_mode
+      when: "'deployed' not in ha_web_traces.stdout_lines and not ansible_check_mode"
 
 # All at once, and before any keepalived starts: directors that do not hear each other all become master.
 - name: Open the firewalls
@@ -37,6 +31,8 @@
   gather_facts: false
   tasks:
     - name: Open the declared ports
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: lvs.ha_web.firewall
+        apply: {tags: [firewall, keepalived]}
       tags: [firewall, keepalived]
+      when: ha_web_firewall | default(false) | bool or 'firewall' in ha_web_traces.stdout_lines

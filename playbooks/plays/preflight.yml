@@ -8,15 +8,31 @@
   gather_facts: false
   tasks:
     # A module would need disk space itself.
-    - name: Check that the disk is writable
-      ansible.builtin.raw: "{{ lookup('ansible.builtin.file', '../files/check_disk.sh') }}"
-      changed_when: false
+    - name: Check that the host answers, and that its disk is writable
+      lvs.ha_web.sh:
+        cmd: "{{ lookup('ansible.builtin.file', '../files/check_disk.sh') }}"
+      register: ha_web_reached
+      failed_when: false
+      tags: [always]
+
+    - name: Leave out a host that cannot be changed
+      lvs.ha_web.assert:
+        that: ha_web_reached.rc | default(1) == 0
+        fail_msg: "{{ inventory_hostname }}: {{ ha_web_reached.stdout | default(ha_web_reached.msg) }}"
       tags: [always]
 
     - name: Gather facts
       ansible.builtin.setup:
         gather_subset: ["!all", "!min", distribution, network, platform]
       tags: [always]
+
+    - name: Check the distribution, and prepare package installation
+      ansible.builtin.include_role:
+        name: lvs.ha_web.packages
+        tasks_from: install
+        apply: {tags: [always]}
+      tags: [always]
+      when: inventory_hostname in ha_web_topology.groups.all and 'uninstall' not in ansible_run_tags
 
     - name: Check that missing releases can be deployed
       ansible.builtin.include_role:
@@ -38,23 +54,20 @@
       | flatten | map(attribute='address') | unique }}"
   tasks:
     - name: Look up the routes to real servers
-      ansible.builtin.shell:
+      lvs.ha_web.sh:
         cmd: |
           for server in {{ direct | join(' ') }}; do
             case $(ip route get "$server") in *' via '*) echo "$server" ;; esac
           done
       register: ha_web_routed
-      changed_when: false
-      check_mode: false
 
     - name: Check that direct routing reaches all real servers
-      ansible.builtin.assert:
+      lvs.ha_web.assert:
         that: ha_web_routed.stdout | length == 0
         fail_msg: >-
           {{ inventory_hostname }} reaches {{ ha_web_routed.stdout_lines | join(', ') }} through a router, which direct
           routing cannot cross. Nothing was changed. Set forwarding: tun or nat for their services, or ha_web_address to
           addresses in the directors' own network.
-        quiet: true
 
     - name: Read the current IPVS table
       lvs.ha_web.ipvs_info:
@@ -82,3 +95,13 @@
   tasks:
     - name: Claim the cluster
       ansible.builtin.import_tasks: ../tasks/claim.yml
+
+    # Each further attempt would wait for its timeout, and fail with a screen of its own.
+    - name: Note the hosts that do not answer
+      ansible.builtin.set_fact:
+        ha_web_unreachable: "{{ (asked | selectattr('ha_web_reached.unreachable', 'defined')
+          | map(attribute='inventory_hostname') + ha_web_claim.results | selectattr('unreachable', 'defined')
+          | map(attribute='item')) | unique }}"
+      vars:
+        asked: "{{ ansible_play_hosts_all | map('extract', hostvars) }}"
+      run_once: true

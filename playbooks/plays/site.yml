@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # The phases of site.yml. Their order makes a change safe.
+# __prepared: the roles validate and packages run once, and not again for each role that depends on them.
 ---
 - name: Validate the topology
   ansible.builtin.import_playbook: topology.yml
@@ -10,38 +11,54 @@
   ansible.builtin.import_playbook: check_roles.yml
 - name: Check the hosts, and claim the cluster
   ansible.builtin.import_playbook: preflight.yml
+  vars: &prepared {__prepared: true}
 - name: Find former hosts
   ansible.builtin.import_playbook: former_hosts.yml
 - name: Check storage
   ansible.builtin.import_playbook: storage/check.yml
+  vars: *prepared
 - name: Check the database
   ansible.builtin.import_playbook: database/check.yml
+  vars: *prepared
 - name: Open the firewalls
   ansible.builtin.import_playbook: open.yml
+  vars: *prepared
 - name: Deploy storage
   ansible.builtin.import_playbook: storage/deploy.yml
+  vars: *prepared
 - name: Deploy the database
   ansible.builtin.import_playbook: database/deploy.yml
+  vars: *prepared
 - name: Deploy real servers
   ansible.builtin.import_playbook: web.yml
+  vars: *prepared
 - name: Reload web servers
   ansible.builtin.import_playbook: reload.yml
+  vars: *prepared
 - name: Deploy directors
   ansible.builtin.import_playbook: directors.yml
+  vars: *prepared
 - name: Deploy scheduled tasks and workers
   ansible.builtin.import_playbook: scheduler.yml
+  vars: *prepared
 - name: Finish the changes of the database
   ansible.builtin.import_playbook: database/close.yml
+  vars: *prepared
 - name: Remove what is no longer declared
   ansible.builtin.import_playbook: close.yml
+  vars: *prepared
 - name: Finish the changes of storage
   ansible.builtin.import_playbook: storage/close.yml
+  vars: *prepared
 - name: Deploy monitoring
   ansible.builtin.import_playbook: monitor.yml
+  vars: *prepared
 - name: Deploy backups
   ansible.builtin.import_playbook: backup/deploy.yml
+  vars: *prepared
 - name: Uninstall, only with its tag
   ansible.builtin.import_playbook: ../uninstall.yml
   tags: [never, uninstall]
 - name: Release the claim, and verify the services
   ansible.builtin.import_playbook: verify.yml
+  vars: *prepared

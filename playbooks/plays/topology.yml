@@ -17,22 +17,20 @@
 
     # Else all further plays would be skipped, and the run end well.
     - name: Check that the limit includes a host to work on
-      ansible.builtin.assert:
+      lvs.ha_web.assert:
         that: works_on | intersect(ansible_play_hosts_all) | length > 0
         fail_msg: >-
           --limit {{ ansible_limit }} leaves out {{ works_on | join(', ') }}, and there is nothing else to do. Nothing
           was changed. Run it without the limit.
-        quiet: true
       run_once: true
       when: ansible_limit is defined and works_on | default([]) | intersect(groups['all']) | length > 0
 
     - name: Check that the run has only one cluster
-      ansible.builtin.assert:
+      lvs.ha_web.assert:
         that: clusters | length == 1
         fail_msg: >-
           This playbook works on one cluster, and the run has {{ clusters | join(' and ') }}. Nothing was changed. Add
           --limit with the group that has the hosts of one.
-        quiet: true
       run_once: true
       when: ha_web_topology.cluster | length > 0 and not multiple_clusters | default(false)
       vars:

@@ -16,11 +16,15 @@
     __nginx_in_transition: true
   pre_tasks:
     - name: Mount shares
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:
         name: lvs.ha_web.nfs
+        apply: {tags: [nfs]}
       vars:
         __nfs_unmounts_later: true
+      register: __nfs_considered
       tags: [nfs]
+      when: nfs_mounts | default(ha_web_topology.nodes[inventory_hostname].mounts) | length > 0
+        or nfs_exports is defined or 'nfs' in ha_web_traces.stdout_lines
 
     - name: Check the folders that files move to
       ansible.builtin.include_role:
@@ -113,13 +117,12 @@
       when: entering | length > 0 and serving | length > 0 and not ansible_check_mode
 
     - name: Check that a new server serves the same sites
-      ansible.builtin.assert:
+      lvs.ha_web.assert:
         that: statuses | select('ge', 400) | length == 0 or statuses in others
         fail_msg: >-
           {{ inventory_hostname }} answers the first page of its sites with {{ statuses | join(', ') }}, and
           {{ serving | first }} with {{ others | first | join(', ') }}. It has not entered the pool. Put your
           application on it, then run this again.
-        quiet: true
       when: inventory_hostname in entering and ha_web_first_pages is defined
       vars:
         others: "{{ serving | map('extract', hostvars, 'ha_web_first_pages') | map(attribute='results')

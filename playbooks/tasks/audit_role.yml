@@ -18,4 +18,6 @@
     - name: Record the error of {{ audit_role }}
       ansible.builtin.set_fact:
         audit_broken: "{{ audit_broken | default({})
-          | combine({audit_role: ansible_failed_result.msg | default('failed')}) }}"
+          | combine({audit_role: reason}) }}"
+      vars:
+        reason: "{{ ansible_failed_result.invocation.reason | default(ansible_failed_result.msg) | default('failed') }}"

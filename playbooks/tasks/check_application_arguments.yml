@@ -3,7 +3,7 @@
 # Refuses unknown applications, and the first of the playbook's own rules that is broken.
 ---
 - name: Check the arguments
-  ansible.builtin.fail:
+  lvs.ha_web.fail:
     msg: "{{ refusals[0].words }} Nothing was changed."
   run_once: true
   when: refusals | length > 0

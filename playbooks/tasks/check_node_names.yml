@@ -3,10 +3,9 @@
 # Stops where the variable node, a name or several with commas between, does not name real servers of the cluster.
 ---
 - name: Check that node names real servers
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: wrong | length == 0
     fail_msg: "{{ wrong }} Real servers are: {{ servers | join(', ') }}."
-    quiet: true
   run_once: true
   vars:
     named: "{{ node | default('') | split(',') | map('trim') | select }}"

@@ -26,7 +26,7 @@
   register: drain_before
 
 - name: Check that no unreachable director may hold the VIP
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that:
       - ha_web_answering | length > 0
       - unheld | length == 0 or drain_force | default(false) | bool
@@ -34,7 +34,6 @@
       {{ silent }} cannot be reached, and may hold the VIP of {{ unheld | join(', ') or 'all services' }}:
       {{ inventory_hostname }} would get new connections all the same. Nothing was changed. Fix {{ silent }} first, or
       turn it off and say -e drain_force=true. If its disk is full, -e ansible_pipelining=true reaches it.
-    quiet: true
   when: silent | length > 0
   vars:
     silent: "{{ ha_web_topology.groups.directors | difference(ha_web_answering) | join(', ') }}"

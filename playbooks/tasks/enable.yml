@@ -9,10 +9,9 @@
   ansible.builtin.import_tasks: ping_directors.yml
 
 - name: Check that a director is reachable
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: ha_web_answering | length > 0
     fail_msg: "No director can be reached: {{ ha_web_topology.groups.directors | join(', ') }}. Nothing was changed."
-    quiet: true
 
 - name: Enable the server when it passes its health checks
   lvs.ha_web.real_server:

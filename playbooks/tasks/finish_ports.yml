@@ -6,7 +6,7 @@
   lvs.ha_web.serving:
     virtual_services: "{{ ha_web_topology.virtual_services }}"
   delegate_to: "{{ item }}"
-  loop: "{{ ha_web_topology.groups.directors }}"
+  loop: "{{ ha_web_topology.groups.directors | reject('in', ha_web_unreachable | default([])) }}"
   register: ha_web_ports_served
   # The end of the run tells of a service without a server.
   failed_when: false

@@ -11,7 +11,7 @@
   check_mode: true
   changed_when: false
   delegate_to: "{{ item }}"
-  loop: "{{ ha_web_topology.groups.directors }}"
+  loop: "{{ ha_web_topology.groups.directors | reject('in', ha_web_unreachable | default([])) }}"
   register: ha_web_known
   # One that does not know it refuses.
   failed_when: false

@@ -5,7 +5,7 @@
 - name: Ping the directors
   ansible.builtin.ping:
   delegate_to: "{{ item }}"
-  loop: "{{ ha_web_topology.groups.directors }}"
+  loop: "{{ ha_web_topology.groups.directors | reject('in', ha_web_unreachable | default([])) }}"
   register: ha_web_pings
   ignore_unreachable: true
   # Otherwise one unreachable host ends the play for all.

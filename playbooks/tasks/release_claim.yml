@@ -6,12 +6,10 @@
   lvs.ha_web.claim:
     state: absent
   delegate_to: "{{ item }}"
-  loop: "{{ ha_web_claimed_on | default([]) | reverse if inventory_hostname == claimant else [] }}"
+  loop: "{{ ha_web_claimed_on | default([]) | reverse }}"
   register: ha_web_unclaimed
   # A claim that stays on a director ends by itself.
   ignore_unreachable: true
   # Otherwise one unreachable host ends the play for all.
   ignore_errors: true
-  vars:
-    claimant: "{{ (ansible_play_batch + [inventory_hostname])
-      | select('in', ha_web_topology.groups.all + [inventory_hostname]) | first }}"
+  run_once: true

@@ -3,11 +3,9 @@
 # Sets ha_web_vips_held to the VIPs that the host holds now. Facts are as old as the run.
 ---
 - name: Read the host's addresses
-  ansible.builtin.command:
-    argv: [ip, -oneline, address]
+  lvs.ha_web.sh:
+    cmd: ip -oneline address
   register: ha_web_addresses_now
-  changed_when: false
-  check_mode: false
 
 - name: Record the VIPs that the host holds
   ansible.builtin.set_fact:

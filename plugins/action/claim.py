@@ -6,14 +6,21 @@
 from __future__ import annotations
 
 import math
-import os
+import time
+from pathlib import Path
 from typing import Any
+from urllib.parse import quote
 
 from ansible import constants
+from ansible.errors import AnsibleConnectionFailure
 from ansible.plugins.action import ActionBase
 
 from ..plugin_utils._ansible_private import remote_shell
+from ..plugin_utils._failures import unreachable
 from ..plugin_utils._run import has_ended, this_run
+
+# A claim of this age needs no renewal yet.
+_FRESH_S = 120
 
 
 class ActionModule(ActionBase):
@@ -22,7 +29,21 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         super().run(tmp, task_vars)
         # Ansible makes this folder when it starts.
-        given = {**self._task.args, "run": this_run(os.path.basename(constants.DEFAULT_LOCAL_TMP))}
+        folder = Path(constants.DEFAULT_LOCAL_TMP)
+        stamp = folder / f"claim-{quote(str(self._task.delegate_to), safe='')}"
+        takes = self._task.args.get("state", "present") == "present"
+        if takes and stamp.exists() and 0 <= time.time() - stamp.stat().st_mtime < _FRESH_S:
+            return {"changed": False, "holder": {}}
+        stamp.unlink(missing_ok=True)
+        try:
+            result = self._ask({**self._task.args, "run": this_run(folder.name)}, task_vars)
+        except AnsibleConnectionFailure as error:
+            return dict(unreachable(error))
+        if takes and self._task.delegate_to and result.get("holder") == {}:
+            stamp.touch()
+        return result
+
+    def _ask(self, given: dict[str, Any], task_vars: dict[str, Any] | None) -> dict[str, Any]:
         result: dict[str, Any] = self._execute_module("lvs.ha_web.claim", given, task_vars=task_vars)
         if result.get("holder") and has_ended(result["holder"]):
             given["ended"] = result["holder"]["id"]

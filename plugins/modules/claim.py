@@ -14,7 +14,8 @@ author:
   - The lvs.ha_web authors (@lvs)
 description:
   - Internal to the playbooks; it may change in any release.
-  - A claim ends when it is released or not renewed for ten minutes.
+  - A claim ends when it is released or not renewed for ten minutes. A delegated task renews none that is younger
+    than two.
   - Where the director cannot record it, the task warns, and returns no RV(holder).
   - For runs of the same controller it also ends with its process.
 options:

@@ -29,20 +29,20 @@ _NO_FILE_SYSTEMS = (
 )
 
 
-def configure(role: Role, release: str = "") -> dict[str, Any]:
-    """Return the errors and, given the host's Debian release, what its exporters need."""
+def configure(role: Role, apache_exporter: str | None = None) -> dict[str, Any]:
+    """Return the errors and, given the host's version of Apache's exporter, what its exporters need."""
     problems, node = Problems(), role.node
-    if release and not node:
+    if apache_exporter is not None and not node:
         problems.add(role.host, "is not a node of the cluster.", f"Add it to one of {names(INVENTORY_GROUPS)}.")
     if (secret := role["peer_secret"]) and not re.fullmatch("[0-9a-f]{32,}", str(secret)):
         remedy = "Generate one with openssl rand -hex 32, or leave it to the role monitor."
         problems.add("exporter_peer_secret", "is not 32 or more hexadecimal digits.", remedy)
     if problems.found:
         return {"errors": report(problems.found, "the settings of the exporters", "nothing was changed")}
-    if not release:
+    if apache_exporter is None:
         return {"errors": ""}
     sources = (source for one in node["openings"] if one["purpose"] == "monitor" for source in one["sources"])
-    daemons = _arguments(role, node, release)
+    daemons = _arguments(role, node, apache_exporter)
     return {
         "errors": "",
         "daemons": [{"unit": f"prometheus-{name}-exporter", "arguments": words} for name, words in daemons.items()],
@@ -63,7 +63,7 @@ def _links(role: Role) -> list[dict[str, str]]:
     return [{"path": f"{role.variable('__exporter_links')}/{name}", "src": src} for name, src in folders.items()]
 
 
-def _arguments(role: Role, node: Mapping[str, Any], release: str) -> dict[str, list[str]]:
+def _arguments(role: Role, node: Mapping[str, Any], apache_exporter: str) -> dict[str, list[str]]:
     """Return the arguments of the exporters that this role installs. Any other is installed by its tier's role."""
     listen = {name: endpoint(node["management_address"], port) for name, port in exporters(node["tiers"]).items()}
     collectors = dict.fromkeys([*role["collectors"], *_REQUIRED, *["ipvs"] * ("directors" in node["tiers"])])
@@ -84,6 +84,6 @@ def _arguments(role: Role, node: Mapping[str, Any], release: str) -> dict[str, l
         uri = f"{status}:/status" if status.startswith("unix:") else f"http://{status}/status"
         daemons["nginx"] = [f"--web.listen-address={listen['nginx']}", f"--nginx.scrape-uri={uri}"]
     if "apache" in listen and (port := int(role.other("apache")["status_port"])):
-        option = "--telemetry.address" if release == "12" else "--web.listen-address"
+        option = "--telemetry.address" if apache_exporter.startswith("0.") else "--web.listen-address"
         daemons["apache"] = [f"{option}={listen['apache']}", f"--scrape_uri=http://127.0.0.1:{port}/server-status?auto"]
     return daemons

@@ -9,27 +9,25 @@ from typing import Any
 from ansible.module_utils.parsing.convert_bool import boolean
 
 from ._fields import Problems
-from ._role import Role, role_file
+from ._role import Role
 from ._topology.model import endpoint, family
 
 
-def configure(role: Role) -> dict[str, Any]:
-    """Return what a director needs to drain one that serves and shuts down."""
+def configure(role: Role, php: str = "") -> dict[str, Any]:
+    """Return what a director needs to drain one that serves and shuts down; ``php`` is the version of its PHP."""
     if not role.node:
         return {"errors": ""}
     topology, node = role.topology, role.node
     serving, port = list(topology["handover"]["serving"]), topology["handover"]["port"]
     others = [one["address"] for one in topology["directors"] if one["name"] != role.host]
     sources = {family(one): one for one in reversed([node["address"], *node["addresses"]])}
-    own = role.variable("php_version")
-    php = [own] if own else role_file("php", "vars/main")["__php_versions"].values()
     return {
         "errors": "",
         # Only among several directors do heartbeats take it out of the table, however short its reboot is.
         "drains": bool(serving and others),
         "listen": endpoint(node["address"], port),
         "needed_units": [
-            *(f"php{version}-fpm.service" for version in php),
+            *([f"php{php}-fpm.service"] if php else []),
             *(f"ha-web-vip@{vip}.service" for vip in node["local_vips"]),
             *(mount["unit"] for mount in node["mounts"]),
         ],

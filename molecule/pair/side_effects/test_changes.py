@@ -39,7 +39,7 @@ def test_run_that_cannot_claim_the_cluster_warns(cluster):
         for node in cluster.directors:
             cluster.run(node, f"rmdir {CLAIM}")
     assert f"claim on {cluster.directors[-1]} was not updated" in said, said
-    assert " ".join(said.split()).count("no director holds the claim of this run") == 1, said
+    assert " ".join(said.split()).count("No director holds the claim of this run") == 1, said
 
 
 def test_port_is_added_after_a_run_that_has_died(cluster):

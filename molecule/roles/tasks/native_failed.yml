@@ -19,7 +19,7 @@
         that: lab_words is search(lab_says)
         fail_msg: "{{ lab_words }}"
       vars:
-        lab_words: "{{ ansible_failed_result.msg }}"
+        lab_words: "{{ ansible_failed_result.invocation.reason | default(ansible_failed_result.msg) }}"
 
     - name: Remember that it did
       ansible.builtin.set_fact:

@@ -12,10 +12,9 @@
   any_errors_fatal: true
   tasks:
     - name: Check the arguments
-      ansible.builtin.assert:
+      lvs.ha_web.assert:
         that: not errors
         fail_msg: "{{ errors }}"
-        quiet: true
       run_once: true
       vars:
         errors: "{{ lookup('lvs.ha_web.role', 'backup', of_playbook=true).errors }}"

@@ -10,14 +10,19 @@
   ansible.builtin.import_playbook: ../former_hosts.yml
 - name: Check storage
   ansible.builtin.import_playbook: ../storage/check.yml
+  vars: &prepared {__prepared: true}
 - name: Check the database
   ansible.builtin.import_playbook: ../database/check.yml
+  vars: *prepared
 - name: Open the firewalls
   ansible.builtin.import_playbook: ../open.yml
+  vars: *prepared
 - name: Deploy storage
   ansible.builtin.import_playbook: ../storage/deploy.yml
+  vars: *prepared
 - name: Deploy the database
   ansible.builtin.import_playbook: ../database/deploy.yml
+  vars: *prepared
 
 - name: Mount shares
   hosts: web

@@ -8,12 +8,11 @@
   tags: [mariadb]
   tasks:
     - name: Check that a database that goes is meant to
-      ansible.builtin.assert:
+      lvs.ha_web.assert:
         that: ha_web_database_vip is defined
         fail_msg: >-
           {{ inventory_hostname }} is a member of a database, and ha_web_database_vip is not set. Nothing was changed.
           Set it again, or to false to stop the database.
-        quiet: true
       when: ha_web_topology.database.members | length == 0
 
     - name: Read the state of a former member
@@ -28,12 +27,11 @@
         tasks_from: preflight
         apply: {tags: [mariadb]}
       vars:
-        # Skips the role packages, which may install something.
-        packages_installed: {}
         own: "{{ ha_web_topology.groups.all + ha_web_topology.groups.retired }}"
         __mariadb_leaving: "{{ groups['ha_web_former_database'] | default([]) | select('in', own)
           | map('extract', hostvars, 'ha_web_former_member') | map(attribute='address', default='') }}"
         __mariadb_clients: "{{ ha_web_topology.groups.web | map('extract', hostvars)
-          | selectattr('ha_web_traces.files', 'defined') | selectattr('ha_web_traces.files', 'search',
-          '60-ha-web') | map(attribute='inventory_hostname') }}"
+          | selectattr('ha_web_traces.stdout_lines', 'defined')
+          | selectattr('ha_web_traces.stdout_lines', 'contains', 'database_client')
+          | map(attribute='inventory_hostname') }}"
       when: "'ha_web_database' in group_names"

@@ -13,9 +13,8 @@
   gather_facts: false
   tasks:
     - name: Check that the cluster has a database
-      ansible.builtin.assert:
+      lvs.ha_web.assert:
         that: "'ha_web_database' in groups"
         fail_msg: The cluster has no database. Put hosts into the group database, and set ha_web_database_vip.
-        quiet: true
       run_once: true
       any_errors_fatal: true

@@ -19,9 +19,6 @@
         name: lvs.ha_web.php
         tasks_from: check_sessions
         apply: {tags: [php]}
-      vars:
-        # Skips the role packages, which may install something.
-        packages_installed: {}
       tags: [php]
       when: inventory_hostname in ha_web_topology.groups.web
 
@@ -44,6 +41,3 @@
         name: lvs.ha_web.glusterfs
         tasks_from: inspect
         apply: {tags: [glusterfs, nfs]}
-      vars:
-        # Skips the role packages, which may install something.
-        packages_installed: {}

@@ -30,7 +30,7 @@
   gather_facts: false
   tags: [glusterfs, nfs]
   vars:
-    mounting: "{{ ha_web_topology.groups.web | map('extract', hostvars) | selectattr('__nfs_host', 'defined')
+    mounting: "{{ ha_web_topology.groups.web | map('extract', hostvars) | selectattr('__nfs_considered', 'defined')
       | map(attribute='inventory_hostname') }}"
     replacing: "{{ ha_web_topology.groups.replicated_storage | map('extract', hostvars) }}"
   tasks:

@@ -14,7 +14,6 @@
   failed_when: false
 
 - name: Check that the next director took the VIP over
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: __rehearse_taken.rc == 0
     fail_msg: "{{ __rehearse_plan.heir }} has not taken {{ __rehearse_plan.address }} over."
-    quiet: true

@@ -32,17 +32,16 @@
   when: __rehearse_quiet.rc != 0
 
 - name: Fail if the probe has ended
-  ansible.builtin.fail:
+  lvs.ha_web.fail:
     msg: >-
       The probe ended before the rehearsal: it lasts {{ __rehearse_plan.life_s }} s at most. If this controller
       is so slow, raise rehearse_return_s.
   when: __rehearse_failure.stdout | default('') == 'ended'
 
 - name: Check that requests succeed
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: __rehearse_quiet.rc == 0
     fail_msg: >-
       Requests to {{ __rehearse_plan.url }} {{ 'go on failing' if __rehearse_broken
       else 'failed before anything was broken, and nothing was' }}. The last of them:
       {{ __rehearse_failure.stdout | default('none was recorded', true) }}
-    quiet: true

@@ -20,10 +20,9 @@
     report: "{{ __rehearse_after.results | selectattr('stdout', 'defined') }}"
 
 - name: Check that each director is in its initial state
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: differences | trim | length == 0
     fail_msg: "{{ __rehearse_plan.return_s | int }} s later the directors have not recovered: {{ differences | trim }}"
-    quiet: true
   vars:
     differences: |
       {% for name in __rehearse_plan.directors %}

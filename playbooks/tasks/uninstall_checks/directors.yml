@@ -16,13 +16,12 @@
   ignore_errors: true
 
 - name: Check that no director still sends to the node
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: item is reachable and destinations | map(attribute='address') | intersect(addresses) == []
     fail_msg: >-
       {{ item.item }} may still send requests to {{ inventory_hostname }}. Nothing was changed.
       Move {{ inventory_hostname }} from web to retired and run lvs.ha_web.site, which drains it, or uninstall the
       directors too. To skip a director that is gone for good, add -e uninstall_force=true.
-    quiet: true
   loop: "{{ uninstall_tables.results | default([]) }}"
   loop_control:
     label: "{{ item.item }}"

@@ -2,12 +2,11 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 - name: Check that no remaining web server loses its replicated storage
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: uninstall_users | length == 0 or uninstall_replicas | length == 1
     fail_msg: >-
       {{ uninstall_users | join(', ') }} would go on without replicated storage, which needs two of its hosts. Nothing
       was changed. Leave two of them out of the limit, or uninstall these hosts too.
-    quiet: true
   vars:
     uninstall_users: "{{ ha_web_topology.groups.web | difference(ansible_play_hosts_all) }}"
     uninstall_replicas: "{{ ha_web_topology.groups.replicated_storage | intersect(ansible_play_hosts_all) }}"

@@ -7,16 +7,16 @@
   no_log: true
 
 - name: Check the settings of ACME
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: not __acme_config.errors
     fail_msg: "{{ __acme_config.errors }}"
-    quiet: true
 
 # Also from those outside the limit.
 - name: Read the keys and certificates of all web servers
   lvs.ha_web.acme_info:
   delegate_to: "{{ item }}"
-  loop: "{{ __acme_servers if inventory_hostname == __acme_leader else [] }}"
+  loop: "{{ __acme_servers
+    | reject('in', ha_web_unreachable | default([])) if inventory_hostname == __acme_leader else [] }}"
   register: __acme_stored
   ignore_unreachable: true
   # Otherwise one unreachable host ends the play for all.
@@ -35,7 +35,6 @@
   no_log: true
 
 - name: Check that the cluster has keys
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: not __acme_keys.errors
     fail_msg: "{{ __acme_keys.errors }}"
-    quiet: true

@@ -22,10 +22,9 @@
   no_log: true
 
 - name: Check that each name has a certificate file
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: __acme_prepared.rc | default(0) == 0
     fail_msg: "{{ __acme_prepared.stderr | default('') }}"
-    quiet: true
 
 - name: Start the timer that renews certificates
   lvs.ha_web.ensure:

@@ -29,10 +29,9 @@
   ansible.builtin.import_tasks: status.yml
 
 - name: Check that the state of the certificates is known
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: __acme_status.rc == 0 or 'WARNING' in __acme_status.stdout
     fail_msg: "{{ __acme_status.stderr }}"
-    quiet: true
 
 - name: Show the state of the certificates
   ansible.builtin.debug:

@@ -3,11 +3,9 @@
 ---
 # Apache tests its configuration without opening a port, and would exit at the reload if one is taken.
 - name: List listening TCP ports
-  ansible.builtin.command:
-    argv: [ss, --no-header, --listening, --tcp, --numeric, --processes]
+  lvs.ha_web.sh:
+    cmd: ss --no-header --listening --tcp --numeric --processes
   register: __apache_listening
-  changed_when: false
-  check_mode: false
 
 - name: Compute Apache's configuration
   ansible.builtin.set_fact:
@@ -15,7 +13,6 @@
   no_log: true
 
 - name: Check that Apache's settings are valid and its ports are free
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: not __apache_config.errors
     fail_msg: "{{ __apache_config.errors }}"
-    quiet: true

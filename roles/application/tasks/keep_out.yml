@@ -9,7 +9,7 @@
     virtual_services: "{{ ha_web_topology.virtual_services }}"
   delegate_to: "{{ item[1] }}"
   loop: "{{ ha_web_topology.groups.web | reject('in', ansible_play_hosts)
-    | product(ha_web_topology.groups.directors) }}"
+    | product(ha_web_topology.groups.directors | reject('in', ha_web_unreachable | default([]))) }}"
   register: __application_kept_out
   ignore_unreachable: true
   when: __application_leads

@@ -5,12 +5,11 @@
   ansible.builtin.import_tasks: preflight.yml
 
 - name: Check that the applications' databases exist
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: missing | length == 0 or ansible_check_mode
     fail_msg: >-
       No member of the database that can be reached has {{ missing | join(', ') }}. No release was changed. Run site.yml
       without tags and limit.
-    quiet: true
   vars:
     missing: "{{ __application_config.databases | difference(__mariadb_existing) }}"
   when: __application_config.databases | length > 0

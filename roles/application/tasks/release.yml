@@ -79,7 +79,7 @@
       ansible.builtin.import_tasks: choose_leader.yml
 
     - name: Fail if the release was aborted
-      ansible.builtin.fail:
+      lvs.ha_web.fail:
         msg: |-
           {{ __application_plan.name }}: no server was switched to {{ __application_plan.release }}.
           {%- for words, results in __application_problems | groupby('msg') %}

@@ -11,7 +11,7 @@
   when: __application_run.everywhere or inventory_hostname == newest | first | default(__application_first)
   block:
     - name: Fail if the server has missed a release
-      ansible.builtin.fail:
+      lvs.ha_web.fail:
         msg: "{{ inventory_hostname }} has missed a release. Run lvs.ha_web.site --tags application first."
       when: inventory_hostname not in newest
 

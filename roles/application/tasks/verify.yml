@@ -26,7 +26,8 @@
         visits: "{{ visits }}"
       delegate_to: "{{ item }}"
       loop: "{{ (cluster.outside + cluster.all | reject('in', cluster.web + cluster.retired) | reverse | list
-        + __application_hosts) | unique if __application_leads and visits else [] }}"
+        + __application_hosts) | unique | reject('in', ha_web_unreachable | default([]))
+        if __application_leads and visits else [] }}"
       loop_control:
         break_when: __application_visited.answers is defined
       register: __application_visited

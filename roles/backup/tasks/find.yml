@@ -3,10 +3,9 @@
 ---
 # All get the same secrets, and take the release from the backup.
 - name: Check that all web servers are there
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: not missing
     fail_msg: "{{ missing }} cannot be reached. Nothing was restored. Start it, or take it out of the inventory."
-    quiet: true
   run_once: true
   vars:
     missing: "{{ ha_web_topology.groups.web | difference(__backup_hosts) | join(', ') }}"

@@ -2,10 +2,9 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 - name: Check that the server has the settings of backups
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: not __backup_config.errors
     fail_msg: "{{ __backup_config.errors }}"
-    quiet: true
 
 - name: Prepare package installation
   ansible.builtin.include_role:

@@ -8,10 +8,9 @@
   ansible.builtin.import_tasks: inspect.yml
 
 - name: Check that the password for the database is known
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: __mariadb_secrets | length > 0 or ansible_check_mode
     fail_msg: No member of the database is deployed and reachable. Run site.yml without tags and limit.
-    quiet: true
   when: ha_web_topology.database.members | length > 0
 
 # One that was there and is gone may be on a disk that is not mounted.
@@ -34,13 +33,12 @@
   when: not __backup_leads and (not ansible_check_mode or __backup_leader['__backup_opened'] is not changed)
 
 - name: Check that all servers have the same repository
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: __backup_shared_with.msg is not defined and identities | unique | length < 2
     fail_msg: >-
       {{ inventory_hostname }} does not reach the repository that {{ __backup_hosts | first }} does.
       {{ 'A folder must be the same on all web servers: mount it there, or use sftp.'
       if __backup_config.repository is match('/') else __backup_shared_with.msg | default('') }}
-    quiet: true
   any_errors_fatal: true
   when: __backup_shared_with is not skipped
   vars:

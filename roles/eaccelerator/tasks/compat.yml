@@ -6,42 +6,27 @@
   ansible.builtin.include_tasks: compat/prepare_control_page.yml
   when: __eaccelerator_port > 0
 
-- name: Install the cache's settings, API and status scripts
-  lvs.ha_web.ensure:
-    role: "{{ __eaccelerator_role }}"
-    steps: "{{ __eaccelerator_compat_steps }}"
-    reload: &reload "{{ not __reload_later | default(false) }}"
-  # Requests wait during a reload, so one node reloads at a time.
-  throttle: "{{ 0 if __reload_later | default(false) else 1 }}"
-  register: __eaccelerator_done
-
-- name: Write or remove the control page
-  lvs.ha_web.ensure:
-    role: "{{ __eaccelerator_role }}"
-    steps: "{{ __eaccelerator_page_steps }}"
-    reload: *reload
-  register: __eaccelerator_page_done
-
 - name: Query the opcode cache
   ansible.builtin.import_tasks: compat/query.yml
-  vars:
-    __eaccelerator_reloaded: "{{ __php_service_name in __eaccelerator_done.changed_names and not ansible_check_mode }}"
 
-- name: Reload PHP-FPM if its settings differ
-  ansible.builtin.include_tasks: compat/reload_php.yml
-  when:
-    - not ansible_check_mode and not __reload_later | default(false)
-    - __eaccelerator_mismatches is truthy
+- name: Compare the cache's files with the declaration
+  lvs.ha_web.ensure:
+    role: "{{ __eaccelerator_role }}"
+    steps: "{{ __eaccelerator_compat_steps + __eaccelerator_page_steps + __eaccelerator_reloaded_steps
+      + __eaccelerator_fact_steps }}"
+  check_mode: true
+  diff: false
+  changed_when: false
+  register: __eaccelerator_compared
+  when: __eaccelerator_mismatches is falsy
+
+- name: Apply the cache's settings
+  ansible.builtin.include_tasks: compat/apply.yml
+  when: __eaccelerator_differs
 
 # If the reload of nginx is deferred, the playbook runs this role again after it.
 - name: Verify the control page
   ansible.builtin.include_tasks: compat/verify_control_page.yml
-  when: __eaccelerator_port > 0 and not ansible_check_mode and __eaccelerator_page_done.unread is falsy
-
-- name: Remove unused prepend scripts, and write the local fact
-  lvs.ha_web.ensure:
-    role: "{{ __eaccelerator_role }}"
-    steps: "{{ ([] if waits else __eaccelerator_reloaded_steps) + __eaccelerator_fact_steps }}"
-  vars:
-    waits: "{{ __reload_later | default(false) and __eaccelerator_done.unread is truthy }}"
-  when: __eaccelerator_answer is truthy
+  when:
+    - __eaccelerator_port > 0 and not ansible_check_mode
+    - not __eaccelerator_differs or __eaccelerator_page_done.unread is falsy

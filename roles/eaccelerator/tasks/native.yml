@@ -28,7 +28,7 @@
   when: not ansible_check_mode
 
 - name: Fail if eAccelerator does not work
-  ansible.builtin.fail:
+  lvs.ha_web.fail:
     msg: >-
       {{ eaccelerator_effective }} does not work in {{ eaccelerator_native.service }} of {{ inventory_hostname }}:
       {{ __eaccelerator_fault }}. Undo it there by

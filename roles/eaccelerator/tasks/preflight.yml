@@ -11,12 +11,11 @@
   when: eaccelerator_native.php_config is defined
 
 - name: Check that the host has a PHP
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: __eaccelerator_custom_php is not skipped or php_version is defined
     fail_msg: >-
       {{ inventory_hostname }} has no known PHP: run the role php first, by roles: or import_role, or describe your
       own PHP 5 in eaccelerator_native.
-    quiet: true
 
 # That role may have run in another play.
 - name: Load the variables of the role php
@@ -28,12 +27,11 @@
     __eaccelerator_config: "{{ lookup('lvs.ha_web.role', 'eaccelerator', version=__eaccelerator_version) }}"
 
 - name: Check the opcode cache's settings
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: not __eaccelerator_config.errors
     fail_msg: "{{ __eaccelerator_config.errors }}"
-    quiet: true
 
 - name: Fail if eAccelerator's source is missing
-  ansible.builtin.fail:
+  lvs.ha_web.fail:
     msg: eAccelerator must be built for PHP {{ __eaccelerator_version }}. Give its source in eaccelerator_native.
   when: __eaccelerator_config.provider == 'native' and eaccelerator_native is falsy

@@ -75,6 +75,7 @@ __eaccelerator_answer: "{{ __eaccelerator_proof.answer | default({}) }}"
 __eaccelerator_in_force: "{{ __eaccelerator_answer.settings | default({}) }}"
 __eaccelerator_mismatches: "{{ __eaccelerator_config.ini.items() | difference(__eaccelerator_in_force.items())
   | rejectattr(0, 'in', __eaccelerator_config.overridden) }}"
+__eaccelerator_differs: "{{ __eaccelerator_compared is skipped or __eaccelerator_compared.changes is truthy }}"
 __eaccelerator_problem:
   subject: "{{ __php_service_name }}"
   words: does not run with {{ __eaccelerator_mismatches | map('join', ' = ') | join(', ') }}

@@ -3,6 +3,5 @@
 ---
 # Internal. The timer alone would leave the old expiry date of a renewed certificate for up to an hour.
 - name: Refresh the certificates' expiry metrics
-  ansible.builtin.shell:
+  lvs.ha_web.sh:
     cmd: if systemctl is-active --quiet ha-web-certificates.timer; then systemctl start ha-web-certificates; fi
-  changed_when: false

@@ -2,10 +2,9 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 - name: Check that the firewall rules are valid
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: not __firewall_config.errors
     fail_msg: "{{ __firewall_config.errors }}"
-    quiet: true
 
 - name: Audit the firewall
   lvs.ha_web.ensure:

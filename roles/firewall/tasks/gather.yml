@@ -4,7 +4,7 @@
 # Ports that were open stay open until tasks_from close: directors may still send to them.
 # sudo drops SSH_CONNECTION, but its parent processes have it. Without nft the kernel cannot be tested yet.
 - name: Read the SSH connection, the current ruleset and the kernel's nftables support
-  ansible.builtin.shell:
+  lvs.ha_web.sh:
     cmd: |
       process=$$
       while test "${process:-0}" -gt 1; do
@@ -16,6 +16,4 @@
       test ! -e {{ __firewall_file }} || cat {{ __firewall_file }} || exit
       ! command -v nft >/dev/null || nft --check add table inet ha_web
   register: __firewall_host
-  changed_when: false
   failed_when: false
-  check_mode: false

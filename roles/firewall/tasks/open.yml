@@ -4,28 +4,22 @@
 - name: Run preflight checks
   ansible.builtin.import_tasks: preflight.yml
 
-- name: Install nftables
-  lvs.ha_web.ensure:
-    role: "{{ __firewall_role | lvs.ha_web.footprint(__firewall_steps) }}"
-    steps: "{{ __firewall_steps.install }}"
-
-- name: Test the kernel with the newly installed nft
-  ansible.builtin.include_tasks: gather.yml
+- name: Install nftables, and test the kernel with it
+  ansible.builtin.include_tasks: install.yml
   when: "'nftables' not in packages_installed"
 
 - name: Check that the kernel supports nftables
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: __firewall_host.rc == 0
     fail_msg: >-
       The kernel {{ ansible_facts['kernel'] }} of {{ inventory_hostname }} cannot create an nftables inet table:
       {{ __firewall_host.stderr | trim }}. Install the distribution's full kernel and boot it, in a
       container give it CAP_NET_ADMIN, or set ha_web_firewall: false.
-    quiet: true
 
 - name: Load the firewall ruleset, now and at boot
   lvs.ha_web.ensure:
     role: "{{ __firewall_role }}"
-    steps: "{{ __firewall_steps.load }}"
+    steps: "{{ __firewall_steps.install + __firewall_steps.load }}"
 
 - name: Install ha-web-keep, which restores flushed kernel settings
   ansible.builtin.include_role:

@@ -2,12 +2,11 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 - name: Check that the host belongs to the cluster
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: inventory_hostname in ha_web_topology.nodes
     fail_msg: >-
       {{ inventory_hostname }} is neither in one of the cluster's groups ({{ tiers | join(', ') }})
       nor a real server of a virtual service.
-    quiet: true
   vars:
     tiers: "{{ ha_web_topology.tiers | map(attribute='group') | reject('match', 'ha_web_') }}"
 
@@ -21,7 +20,6 @@
     lines: "{{ __firewall_host.stdout.split('\n', 1) }}"
 
 - name: Check that the firewall rules are valid and do not lock Ansible out
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: not __firewall_config.errors
     fail_msg: "{{ __firewall_config.errors }}"
-    quiet: true

@@ -5,10 +5,9 @@
   ansible.builtin.import_tasks: secrets.yml
 
 - name: Check that a member has the key
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: __mariadb_secrets | length > 0 or ansible_check_mode
     fail_msg: No member of the database is deployed and reachable. Deploy those of garbd_members first.
-    quiet: true
 
 - name: Install and start the arbitrator
   lvs.ha_web.ensure:

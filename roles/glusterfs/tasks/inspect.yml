@@ -11,10 +11,9 @@
     __glusterfs_plan: "{{ lookup('lvs.ha_web.role', 'glusterfs', present=ansible_play_batch) }}"
 
 - name: Check that no file is at risk
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: not __glusterfs_plan.errors
     fail_msg: "{{ __glusterfs_plan.errors }}"
-    quiet: true
   # Each cluster's errors once.
   when: inventory_hostname not in (ansible_play_batch | select('in', ha_web_topology.replicated_storage.hosts))[1:]
   any_errors_fatal: true

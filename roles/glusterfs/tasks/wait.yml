@@ -24,11 +24,10 @@
   when: not ansible_check_mode
 
 - name: Check that replicated storage has three equal copies
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: __glusterfs_health.problems | length == 0
     fail_msg: >-
       Replicated storage cannot do without a host, so the run ends here: {{ __glusterfs_health.problems | join('; ') }}.
       Bring all three hosts back, and run this again when all is healed. See docs/storage.md.
-    quiet: true
   when: not ansible_check_mode
   any_errors_fatal: true

@@ -1,6 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
+- name: Read PHP's version, on a director that is a web server too
+  ansible.builtin.import_role:
+    name: lvs.ha_web.php
+    tasks_from: version
+  when: inventory_hostname in ha_web_topology.groups.web
+
 - name: Audit connection handover
   lvs.ha_web.ensure:
     steps: "{{ __handover_steps }}"

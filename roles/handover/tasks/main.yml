@@ -4,6 +4,12 @@
 - name: Run preflight checks
   ansible.builtin.import_tasks: preflight.yml
 
+- name: Read PHP's version, on a director that is a web server too
+  ansible.builtin.import_role:
+    name: lvs.ha_web.php
+    tasks_from: version
+  when: inventory_hostname in ha_web_topology.groups.web
+
 - name: Configure connection handover
   lvs.ha_web.ensure:
     role: "{{ __handover_role }}"

@@ -60,4 +60,4 @@ __handover_tcp_refusal:
 __handover_folder: /etc/ha-web
 __handover_program: /usr/local/lib/ha-web/handover
 __handover_shutdown: /usr/local/lib/ha-web/shutdown
-__handover_config: "{{ lookup('lvs.ha_web.role', 'handover') }}"
+__handover_config: "{{ lookup('lvs.ha_web.role', 'handover', php=__php_version | default('')) }}"

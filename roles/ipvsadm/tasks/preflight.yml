@@ -2,13 +2,11 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 - name: Read all keepalived configuration files
-  ansible.builtin.shell:
+  lvs.ha_web.sh:
     cmd: >-
       test ! -d /etc/keepalived ||
       find -L /etc/keepalived -name '*.conf' -type f -exec awk '{ print FILENAME ":" FNR ":" $0 }' {} +
   register: __ipvsadm_keepalived
-  changed_when: false
-  check_mode: false
   # They may hold passwords.
   no_log: true
   when: ipvsadm_manage | bool
@@ -18,14 +16,13 @@
     __ipvsadm_config: "{{ lookup('lvs.ha_web.role', 'ipvsadm', keepalived=__ipvsadm_keepalived.stdout | default('')) }}"
 
 - name: Check that the static services are valid and not managed by keepalived
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: not __ipvsadm_config.errors
     fail_msg: "{{ __ipvsadm_config.errors }}"
-    quiet: true
 
 # Those that cannot be loaded go to stderr.
 - name: List the IPVS modules that are not loaded
-  ansible.builtin.shell:
+  lvs.ha_web.sh:
     cmd: |
       for module in {{ __ipvsadm_config.modules | join(' ') }}; do
         test ! -d /sys/module/$module || continue
@@ -33,11 +30,9 @@
         ! command -v modprobe >/dev/null || modprobe --dry-run $module 2>/dev/null || echo $module >&2
       done
   register: __ipvsadm_unloaded
-  changed_when: false
-  check_mode: false
 
 - name: Check that the kernel supports IPVS
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: __ipvsadm_unloaded.stderr_lines | length == 0
     fail_msg: >-
       The kernel {{ ansible_facts['kernel'] }} of {{ inventory_hostname }} cannot load
@@ -45,4 +40,3 @@
       On a physical or virtual machine: install a kernel of the distribution, such as
       linux-image-amd64 or linux-image-cloud-amd64, and boot it. In a container: load the modules on the host, or start
       the container privileged with /lib/modules mounted.
-    quiet: true

@@ -13,7 +13,7 @@
       {{ __keepalived_says }} | grep ^anew
     executable: /bin/bash
   delegate_to: "{{ item }}"
-  loop: "{{ __keepalived_absent }}"
+  loop: "{{ __keepalived_absent | reject('in', ha_web_unreachable | default([])) }}"
   register: __keepalived_others_say
   changed_when: false
   check_mode: false
@@ -42,13 +42,12 @@
     names: "{{ ha_web_topology.pages | map(attribute='name') }}"
 
 - name: Check that the directors would accept each other's adverts
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: __keepalived_deaf | length == 0
     fail_msg: >-
       {{ inventory_hostname }} and {{ __keepalived_deaf | join(', ') }} would not hear each other, and all would hold
       the VIPs: the group directors has changed, or the vrid, mode, version, interval, password or first address of a
       virtual router. Run site.yml without a limit: it changes all directors in one step.
-    quiet: true
   vars:
     __keepalived_deaf: "{{ __keepalived_others_say.results | selectattr('rc', 'defined') | selectattr('rc', 'eq', 0)
       | rejectattr('stdout', 'eq', __keepalived_to_say.stdout) | map(attribute='item') }}"

@@ -27,7 +27,7 @@
       when: __keepalived_stops_if_deaf is defined
 
     - name: Fail because no adverts arrive
-      ansible.builtin.fail:
+      lvs.ha_web.fail:
         msg: >-
           {{ inventory_hostname }} hears no VRRP from {{ peers | join(', ') }}, and would hold the VIPs
           beside them. Something drops protocol 112 between them: a firewall such as ufw or firewalld on

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 - name: Read the VRIDs and interfaces that keepalived uses
-  ansible.builtin.shell:
+  lvs.ha_web.sh:
     cmd: |
       set -o pipefail
       systemctl status --lines=0 keepalived >/dev/null 2>&1 && test -e /etc/keepalived/keepalived.conf ||
@@ -14,8 +14,6 @@
       awk '$1 == "interface" { on = $2 } $1 == "virtual_router_id" { print on, $2 }' /etc/keepalived/keepalived.conf
     executable: /bin/bash
   register: __keepalived_known
-  changed_when: false
-  check_mode: false
 
 # A VRID that the host uses already cannot become a new conflict.
 - name: Check that new VRIDs are free

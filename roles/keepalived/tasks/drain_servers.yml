@@ -40,7 +40,8 @@
     # The module would start it where it does not run.
     cmd: if systemctl is-active --quiet {{ item.1 }}; then systemctl reload {{ item.1 }} && echo reloaded; fi
   delegate_to: "{{ item.0 }}"
-  loop: "{{ __keepalived_leaving_hosts | product(keepalived_drain_reload) }}"
+  loop: "{{ __keepalived_leaving_hosts
+    | reject('in', ha_web_unreachable | default([])) | product(keepalived_drain_reload) }}"
   loop_control:
     label: "{{ item | join(' ') }}"
   register: __keepalived_reloaded

@@ -10,9 +10,8 @@
   when: __keepalived_places.ids | select('match', item ~ ' ') is not subset(__keepalived_known.stdout_lines)
 
 - name: Check that no foreign router has our VRIDs
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: errors | length == 0
     fail_msg: "{{ errors }}"
-    quiet: true
   vars:
     errors: "{{ lookup('lvs.ha_web.role', 'keepalived', heard=__keepalived_heard.results).errors }}"

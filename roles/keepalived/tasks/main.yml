@@ -4,6 +4,22 @@
 - name: Run preflight checks
   ansible.builtin.import_tasks: preflight.yml
 
+- name: Fetch the digests of the pages that health checks compare
+  lvs.ha_web.page_digest:
+    pages: "{{ ha_web_topology.pages }}"
+  register: __keepalived_pages
+  when: __keepalived_director and ha_web_topology.pages | length > 0
+
+- name: Compare a running keepalived's packages, files and units with the declaration
+  lvs.ha_web.ensure:
+    role: "{{ __keepalived_role }}"
+    steps: "{{ __keepalived_steps.values() | flatten }}"
+  check_mode: true
+  diff: false
+  changed_when: false
+  register: __keepalived_compared
+  when: __keepalived_known.stdout_lines | length > 0
+
 - name: Install keepalived and its helpers
   lvs.ha_web.ensure:
     role: "{{ __keepalived_role | lvs.ha_web.footprint(__keepalived_steps) }}"
@@ -11,6 +27,7 @@
   notify:
     - Remove keepalived's unused FIFOs
     - Copy keepalived.conf for the monitor
+  when: __keepalived_differs
 
 - name: Prepare what only a director's keepalived.conf needs
   ansible.builtin.include_tasks: prepare_director.yml
@@ -27,6 +44,7 @@
     reload: false
   register: __keepalived_written
   notify: Copy keepalived.conf for the monitor
+  when: __keepalived_differs
 
 - name: Start or reload keepalived
   ansible.builtin.import_tasks: service.yml

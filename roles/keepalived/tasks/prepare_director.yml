@@ -1,33 +1,24 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# A new director would send to servers that are drained.
-- name: Read drains and live weights from the other directors
+- name: Check the track files
   lvs.ha_web.track_files:
     virtual_services: "{{ ha_web_topology.virtual_services }}"
   check_mode: true
+  diff: false
   changed_when: false
-  delegate_to: "{{ item }}"
-  loop: "{{ __keepalived_peers }}"
-  register: __keepalived_ordered
-  ignore_unreachable: true
-  # Without it one host that cannot be reached ends the play for all.
-  ignore_errors: true
+  register: __keepalived_tracked
 
-# keepalived would create them as well, but readable only by root.
-- name: Create the track files
-  lvs.ha_web.track_files:
-    virtual_services: "{{ ha_web_topology.virtual_services }}"
-    orders: "{{ __keepalived_ordered.results | map(attribute='orders', default={}) | combine }}"
+- name: Create the missing track files
+  ansible.builtin.include_tasks: create_track_files.yml
+  when: __keepalived_tracked.diff.after is truthy
 
 - name: Create keepalived's FIFOs
-  ansible.builtin.command:
-    argv: [systemd-tmpfiles, --create, "{{ __keepalived_tmpfiles }}"]
-    creates: "{{ __keepalived_fifos.lvs }}"
+  lvs.ha_web.sh:
+    cmd: |
+      test ! -e {{ __keepalived_fifos.lvs }} || exit 0
+      echo missing
+      {{ '' if ansible_check_mode else 'systemd-tmpfiles --create ' ~ __keepalived_tmpfiles }}
+  register: __keepalived_fifos_made
+  changed_when: __keepalived_fifos_made.stdout == 'missing'
   when: ha_web_topology.monitor.enabled
-
-- name: Fetch the digests of the pages that health checks compare
-  lvs.ha_web.page_digest:
-    pages: "{{ ha_web_topology.pages }}"
-  register: __keepalived_pages
-  when: ha_web_topology.pages | length > 0

@@ -5,11 +5,9 @@
   ansible.builtin.import_tasks: check_peers.yml
 
 - name: Read the host's addresses
-  ansible.builtin.command:
-    argv: [ip, -oneline, address]
+  lvs.ha_web.sh:
+    cmd: ip -oneline address
   register: __keepalived_addresses
-  changed_when: false
-  check_mode: false
 
 # A keepalived that has not read its configuration may know of no standby.
 - name: Decide whether to move the VIPs first

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 - name: Compare the running keepalived with its program and configuration
-  ansible.builtin.shell:
+  lvs.ha_web.sh:
     executable: /bin/bash
     cmd: |
       set -o pipefail
@@ -14,8 +14,6 @@
       test "${program%(deleted)}" = "$program" || echo replaced
       {{ __keepalived_has_read }} || echo unread
   register: __keepalived_runs
-  changed_when: false
-  check_mode: false
 
 - name: Restart keepalived after an upgrade or on request
   ansible.builtin.include_tasks: restart.yml
@@ -25,6 +23,7 @@
   lvs.ha_web.ensure:
     role: "{{ __keepalived_role }}"
     steps: "{{ __keepalived_steps.run }}"
+  when: __keepalived_differs
 
 - name: Apply VRRP changes on all directors
   ansible.builtin.include_tasks: apply_vrrp_changes.yml
@@ -36,7 +35,7 @@
     name: keepalived
     state: reloaded
   when:
-    - __keepalived_written.unread | length > 0
+    - __keepalived_written.unread | default([]) | length > 0
     - __keepalived_restarted is not defined and not __keepalived_vrrp_changed
 
 - name: Remove stale track files

@@ -5,10 +5,9 @@
 # again, and waits for the VIPs that are its own by priority.
 
 - name: Check that there is another director
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: not keepalived_standby | bool or __keepalived_peers | length > 0
     fail_msg: "{{ inventory_hostname }} is the only director: nobody can take its VIPs."
-    quiet: true
 
 - name: Check the other directors
   ansible.builtin.import_tasks: check_peers.yml
@@ -55,7 +54,7 @@
   args:
     executable: /bin/bash
   delegate_to: "{{ item }}"
-  loop: "{{ __keepalived_peers }}"
+  loop: "{{ __keepalived_peers | reject('in', ha_web_unreachable | default([])) }}"
   changed_when: false
   # One that cannot be reached hands nothing over, nor one without the role handover.
   failed_when: false

@@ -74,6 +74,7 @@ __keepalived_role:
   replaces: [/etc/iproute2/rt_addrprotos.d/keepalived.conf]
   directories: [/etc/iproute2/rt_addrprotos.d]
 
+__keepalived_differs: "{{ __keepalived_compared is skipped or __keepalived_compared.changes is truthy }}"
 __keepalived_self: "{{ lookup('lvs.ha_web.role', 'keepalived') }}"
 __keepalived_address: "{{ ha_web_topology.nodes[inventory_hostname].address }}"
 __keepalived_director: "{{ inventory_hostname in ha_web_topology.groups.directors }}"

@@ -9,14 +9,13 @@
   register: __mariadb_counted
 
 - name: Check that the database can do without the member
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     # A member without a vote is no loss.
     that: __mariadb_counted.votes == declared
       or (__mariadb_counted.votes == 0 and inventory_hostname in mariadb_members)
     fail_msg: >-
       The database has {{ __mariadb_counted.votes }} of {{ declared }} votes, so
       {{ inventory_hostname }} was left running. Bring the others back or replace them, and run this again.
-    quiet: true
   vars:
     declared: "{{ mariadb_members | length + mariadb_arbitrators | length }}"
   any_errors_fatal: true

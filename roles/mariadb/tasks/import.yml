@@ -2,10 +2,9 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 - name: Check the arguments
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: not error
     fail_msg: "{{ error }}"
-    quiet: true
   vars:
     declared: "{{ __mariadb_config.databases | map(attribute='name') }}"
     error: "{{ 'Name a declared database with -e database=NAME. Declared are: ' ~ declared | join(', ') ~ '.'
@@ -19,10 +18,9 @@
   ansible.builtin.import_tasks: inspect.yml
 
 - name: Check that the writer is in this run
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: __mariadb_plan.writer in __mariadb_hosts
     fail_msg: The database has no writer, or --limit leaves it out. Nothing was imported.
-    quiet: true
   run_once: true
   any_errors_fatal: true
 

@@ -2,10 +2,9 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 - name: Check MariaDB's settings
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: not errors
     fail_msg: "{{ errors }}"
-    quiet: true
   vars:
     errors: "{{ lookup('lvs.ha_web.role', 'mariadb').errors if inventory_hostname in mariadb_members
       else inventory_hostname ~ ' is no member. Add it to mariadb_members, or to the group database.' }}"
@@ -15,10 +14,9 @@
   ansible.builtin.import_tasks: inspect.yml
 
 - name: Check that no data is at risk
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: not __mariadb_plan.errors
     fail_msg: "{{ __mariadb_plan.errors }}"
-    quiet: true
   when: __mariadb_leads
   any_errors_fatal: true
 

@@ -5,10 +5,9 @@
   ansible.builtin.import_tasks: inspect.yml
 
 - name: Check that the members can be compared
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: not errors
     fail_msg: "{{ errors }}"
-    quiet: true
   vars:
     errors: "{{ lookup('lvs.ha_web.role', 'mariadb', results=__mariadb_results, present=ansible_play_hosts,
       without=__mariadb_without).errors }}"

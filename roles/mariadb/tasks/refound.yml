@@ -25,10 +25,9 @@
           present=ansible_play_hosts, without=__mariadb_without) }}"
 
     - name: Check that the members have the data of one cluster
-      ansible.builtin.assert:
+      lvs.ha_web.assert:
         that: not __mariadb_recovery.errors
         fail_msg: "{{ __mariadb_recovery.errors }}"
-        quiet: true
       when: __mariadb_leads
 
     - name: Show what the members have

@@ -24,10 +24,9 @@
     seen: "{{ hostvars[prober]['__mariadb_probed'].stdout | from_json }}"
   block:
     - name: Check that the rehearsal is possible and safe
-      ansible.builtin.assert:
+      lvs.ha_web.assert:
         that: not error
         fail_msg: "Nothing was broken. {{ error }}"
-        quiet: true
       vars:
         error: "{{ 'rehearse_kill must be mariadb or network.' if __mariadb_kill not in faults
           else 'The database has one member: no other could take over.' if mariadb_members | length < 2

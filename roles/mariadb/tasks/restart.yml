@@ -46,7 +46,7 @@
           ansible.builtin.import_tasks: wait.yml
 
         - name: Stop before the next member
-          ansible.builtin.fail:
+          lvs.ha_web.fail:
             msg: >-
               {{ inventory_hostname }} did not start with the new settings, and runs with the former ones. Correct
               mariadb_settings or mariadb_galera_options; the reason is above.

@@ -29,10 +29,9 @@
       changed_when: true
 
 - name: Check that a member knows that it has the newest data
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: __mariadb_plan.first | length > 0
     fail_msg: The members have the data of an earlier cluster. Run lvs.ha_web.database_recover, then this again.
-    quiet: true
   any_errors_fatal: true
 
 - name: Wait for the first member

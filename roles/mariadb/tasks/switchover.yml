@@ -10,10 +10,9 @@
       to=__mariadb_wanted) }}"
 
 - name: Check that the writer can move
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: not __mariadb_move.errors
     fail_msg: "{{ __mariadb_move.errors }}"
-    quiet: true
   when: __mariadb_leads
   any_errors_fatal: true
 
@@ -53,10 +52,9 @@
         state: absent
 
     - name: Check that the VIP has moved
-      ansible.builtin.assert:
+      lvs.ha_web.assert:
         that: __mariadb_taken.rc == 0
         fail_msg: "{{ inventory_hostname }} did not take the VIP, so another member does. Check keepalived there."
-        quiet: true
       when: inventory_hostname == __mariadb_move.target
 
 - name: Show the writer

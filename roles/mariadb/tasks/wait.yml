@@ -14,10 +14,9 @@
   ignore_errors: true
 
 - name: Check that the member has joined
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: __mariadb_joined.synced | default(false)
     fail_msg: "{{ inventory_hostname }} has not joined the database: {{ reason }} See journalctl --unit=mariadb there."
-    quiet: true
   vars:
     reason: "{{ __mariadb_joined.stuck | default(__mariadb_joined.msg)
       or 'it is still at it after mariadb_join_timeout. Run this again later.' }}"

@@ -3,7 +3,7 @@
 ---
 # It is renewed 30 days before it expires, and when its names change.
 - name: Create or renew the monitor's self-signed certificate
-  ansible.builtin.shell:
+  lvs.ha_web.sh:
     cmd: |
       cd {{ __monitor_tls }} && test -s key.pem && test certificate.pem -nt request.conf &&
         openssl x509 -in certificate.pem -noout -checkend {{ 30 * 86400 }} >/dev/null && exit
@@ -13,4 +13,3 @@
         -noenc -days 825 -keyout key.pem -out new.pem && mv new.pem certificate.pem
   register: __monitor_certified
   changed_when: __monitor_certified.stdout == 'made'
-  check_mode: false

@@ -2,13 +2,11 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 - name: Read the secret and the users from the monitor's hosts
-  ansible.builtin.slurp:
-    src: "{{ item.1 }}"
-  delegate_to: "{{ item.0 }}"
-  loop: "{{ __monitor_hosts | product([__monitor_folder ~ '/secret', __monitor_users_file]) }}"
-  loop_control:
-    label: "{{ item | join(' ') }}"
-  when: inventory_hostname == __monitor_first
+  lvs.ha_web.sh:
+    cmd: cat {{ __monitor_folder }}/secret {{ __monitor_users_file }}
+  delegate_to: "{{ item }}"
+  loop: "{{ __monitor_hosts
+    | reject('in', ha_web_unreachable | default([])) if inventory_hostname == __monitor_first else [] }}"
   register: __monitor_kept
   # Before the first run no host has them.
   failed_when: false

@@ -20,37 +20,24 @@
 - name: Read the certificates of the monitor's hosts
   ansible.builtin.import_tasks: peers.yml
 
-# They stay while a host is off.
-- name: Store the certificates of the monitor's hosts
-  lvs.ha_web.ensure:
-    role: "{{ __monitor_role }}"
-    steps: "{{ __monitor_steps.peers }}"
-
-- name: Assemble the monitor's trusted certificates
-  ansible.builtin.assemble:
-    src: "{{ __monitor_peers }}"
-    dest: "{{ __monitor_folder }}/peers.pem"
-    owner: root
-    group: root
-    mode: "0644"
-  when: not ansible_check_mode
-
 - name: Stop Prometheus on a host that no longer serves the page
   ansible.builtin.include_tasks: stop_prometheus.yml
   when: not __monitor_page
 
+- name: Hash the monitor's passwords
+  ansible.builtin.import_tasks: hash.yml
+  when: not ansible_check_mode or 'openssl' in packages_installed
+
 - name: Configure and start the monitor, its nginx and Prometheus
   lvs.ha_web.ensure:
     role: "{{ __monitor_role }}"
-    steps: "{{ __monitor_steps.run }}"
+    steps: "{{ __monitor_steps.run + ([] if __monitor_new_password else __monitor_steps.users) }}"
 
 # Debian's package restarts only its own unit.
 - name: Check whether the monitor's nginx runs a replaced binary
-  ansible.builtin.shell:
+  lvs.ha_web.sh:
     cmd: readlink /proc/$(systemctl show --property=MainPID --value ha-web-monitor-front)/exe || true
   register: __monitor_front_program
-  changed_when: false
-  check_mode: false
 
 - name: Restart the monitor's nginx
   ansible.builtin.systemd_service:
@@ -61,19 +48,15 @@
 - name: Verify the monitor
   ansible.builtin.import_tasks: verify.yml
 
-- name: Hash the monitor's passwords
-  ansible.builtin.import_tasks: hash.yml
-  when: not ansible_check_mode or 'openssl' in packages_installed
-
 # Last, and shown at once: nobody knows the first user's password if the run ends in between.
-- name: Write the monitor's users
+- name: Write the monitor's first user
   lvs.ha_web.ensure:
     role: "{{ __monitor_role }}"
     steps: "{{ __monitor_steps.users }}"
+  when: __monitor_new_password
 
 - name: Show the first user's password
   ansible.builtin.include_tasks: password.yml
   when:
-    - inventory_hostname == __monitor_first
-    - not monitor_users and not monitor_pam_service and __monitor_credentials.password | length > 0
+    - inventory_hostname == __monitor_first and __monitor_new_password
     - __monitor_pages | intersect(ansible_play_hosts) | length > 0

@@ -4,10 +4,9 @@
 # Runs on any host and writes nothing. The hosts that store the secret are asked even if a limit excludes them.
 
 - name: Check the monitor's settings
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: not __monitor_errors
     fail_msg: "{{ __monitor_errors }}"
-    quiet: true
   vars:
     __monitor_errors: "{{ lookup('lvs.ha_web.role', 'monitor').errors }}"
   when: inventory_hostname in __monitor_hosts

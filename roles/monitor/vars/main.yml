@@ -14,13 +14,13 @@ __monitor_steps:
     # The names of a self-signed certificate.
     - template: {src: request.conf.j2, dest: "{{ __monitor_tls }}/request.conf"}
       present: "{{ monitor_certificate | length == 0 }}"
-  peers:
+  run:
+    # The certificates of the monitor's hosts stay while one is off.
     - file: {path: "{{ __monitor_peers }}", state: directory}
       purge: "*"
-      keep: "{{ __monitor_hosts | product(['.pem']) | map('join') }}"
     - copy: {content: "{item[pem]}\n", dest: "{{ __monitor_peers }}/{item[host]}.pem"}
       each: "{{ __monitor_trusted }}"
-  run:
+
     - apt: {name: [prometheus]}
       when: "{{ __monitor_page }}"
     - apt: {name: [libnginx-mod-http-auth-pam]}
@@ -47,7 +47,9 @@ __monitor_steps:
         mode: "0640"
       secret: true
       read_by: ha-web-monitor
-    - file: {path: "{{ __monitor_folder }}/peers.pem", mode: "0644"}
+    - copy:
+        content: "{{ __monitor_trusted | map(attribute='pem') | join('\n') }}\n"
+        dest: "{{ __monitor_folder }}/peers.pem"
       read_by: ha-web-monitor
     - template: {src: "{item}.j2", dest: "/etc/systemd/system/{item}"}
       each: [ha-web-monitor.socket, ha-web-monitor.service]
@@ -136,8 +138,7 @@ __monitor_tiers: "{{ __monitor_config.service.tiers }}"
 __monitor_ports: "{{ __monitor_config.service.web_ports }}"
 
 # The secret and the first user's hash, from any host that has them; or else new ones, which differ at each use.
-__monitor_stored: "{{ __monitor_kept.results | selectattr('content', 'defined') | map(attribute='content')
-  | map('b64decode') | join('\n') }}"
+__monitor_stored: "{{ __monitor_kept.results | map(attribute='stdout', default='') | join('\n') }}"
 __monitor_stored_hash: "{{ __monitor_stored | regex_search('(?m)(?<=^admin:)[$].+$') or '' }}"
 __monitor_stored_or_new:
   secret: "{{ __monitor_stored | regex_search('(?m)^[0-9a-f]{64}$')
@@ -148,9 +149,11 @@ __monitor_stored_or_new:
 
 # Only the first certificate of a file is the host's own. Its issuers would make other hosts trusted as well.
 __monitor_pem: (?s)-----BEGIN CERTIFICATE-----.+?-----END CERTIFICATE-----
-__monitor_read: "{{ hostvars[__monitor_first]['__monitor_certificates'].results | selectattr('content', 'defined') }}"
-__monitor_trusted: "{{ dict(__monitor_read | map(attribute='item') | zip(__monitor_read | map(attribute='content')
-  | map('b64decode') | map('regex_search', __monitor_pem))) | dict2items('host', 'pem') | selectattr('pem') }}"
+__monitor_read: "{{ hostvars[__monitor_first]['__monitor_certificates'].results | selectattr('stdout', 'defined')
+  | selectattr('stdout') }}"
+__monitor_known: "{{ (__monitor_read + __monitor_stored_certificates.results | default([])) | sort(attribute='item') }}"
+__monitor_trusted: "{{ dict(__monitor_known | map(attribute='item') | zip(__monitor_known | map(attribute='stdout')
+  | map('regex_search', __monitor_pem))) | dict2items('host', 'pem') | selectattr('pem') }}"
 
 __monitor_folder: /etc/ha-web-monitor
 __monitor_tls: "{{ __monitor_folder }}/tls"
@@ -167,12 +170,13 @@ __monitor_mail_textfile: /var/lib/prometheus/node-exporter/ha_web_mail.prom
 __monitor_rules: /etc/prometheus/ha-web.rules.yml
 __monitor_shared: "{{ __monitor_program }}/ansible_collections/lvs/ha_web/plugins/module_utils"
 __monitor_web_user: www-data
-# Debian 12 has nginx 1.22, which knows HTTP/2 as a parameter of listen; 1.25 made it a directive.
-__monitor_http2_by_listen: "{{ ansible_facts['distribution_major_version'] == '12' }}"
+# HTTP/2 is a parameter of listen before nginx 1.25, and a directive since.
+__monitor_http2_by_listen: "{{ (__packages_version.stdout or '0') is version('1.25', '<') }}"
 
 # That of the role exporter on web servers.
 __monitor_peer_fact: exporter_peer_secret
 __monitor_secret: "{{ __monitor_credentials.secret }}"
+__monitor_new_password: "{{ not monitor_users and not monitor_pam_service and __monitor_credentials.password != '' }}"
 __monitor_has_users: "{{ __monitor_page and not monitor_pam_service }}"
 # nginx -t creates its runtime files, so it runs in a mount namespace of its own.
 __monitor_test: >-

@@ -2,10 +2,9 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 - name: Check for the file systems and keys that the shares need
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: (unknown + keyless) | length == 0
     fail_msg: "{{ of_kernel if unknown else of_keys }}"
-    quiet: true
   vars:
     unknown: "{{ __nfs_client.types | difference(__nfs_host.kernel) }}"
     keyless: "{{ __nfs_client.keyed | map(attribute='name') | reject('in', nfs_secrets) }}"

@@ -7,7 +7,7 @@
   ansible.builtin.import_tasks: gather.yml
 
 - name: Compare the old and new directories of shares
-  ansible.builtin.shell:
+  lvs.ha_web.sh:
     cmd: |
       old={{ (item.root ~ item.path) | quote }} new={{ directories[item.name] | quote }}
       test -z "$(ls -A "$old")" || test -n "$(ls -A "$new" 2>/dev/null)" ||
@@ -16,14 +16,12 @@
   loop_control:
     label: "{{ item.name }}"
   register: __nfs_compared
-  changed_when: false
-  check_mode: false
   when: nfs_copy | bool and item.root ~ item.path != directories[item.name]
   vars:
     directories: "{{ nfs_exports | items2dict('name', 'directory') }}"
 
 - name: Refuse a new path that would leave a share's files behind
-  ansible.builtin.fail:
+  lvs.ha_web.fail:
     msg: >-
       {{ left | join(' ') }} Nothing was changed. Copy the files first, or start with an empty share:
       -e nfs_copy=false.

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 - name: Refuse an unsuitable host or invalid NFS server settings
-  ansible.builtin.fail:
+  lvs.ha_web.fail:
     msg: "{{ checks | selectattr('failed') | map(attribute='message') | join('\n') }}"
   when: checks | map(attribute='failed') is any
   vars:

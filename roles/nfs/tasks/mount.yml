@@ -5,13 +5,12 @@
   ansible.builtin.import_tasks: check_client.yml
 
 - name: Check that no other NFS client has the same host name
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: others | length == 0
     fail_msg: >-
       {{ inventory_hostname }} and {{ others | join(' and ') }} have the same host name,
       {{ ansible_facts['nodename'] }}. The NFS server would treat them as one client, and drop the locks of one when the
       other connects. Give each a unique name with hostnamectl.
-    quiet: true
   vars:
     others: "{{ lookup('lvs.ha_web.role', 'nfs', play_hosts=ansible_play_hosts_all).same_name }}"
 
@@ -77,15 +76,14 @@
 
 # A server that is down is no reason to leave a web server as it is.
 - name: Wait until the shares are mounted
-  ansible.builtin.command:
-    argv: [systemctl, show, --property=StatusText, --value, ha-web-storage]
+  lvs.ha_web.sh:
+    cmd: systemctl show --property=StatusText --value ha-web-storage
   register: __nfs_status
   # Only GlusterFS can take longer than the watcher's start.
   until: ansible_check_mode or 'glusterfs' not in __nfs_client.types or __nfs_status.stdout == __nfs_all_there
     or __nfs_status.attempts == 25
   retries: 25
   delay: 3
-  changed_when: false
 
 - name: Report shares that are not mounted
   ansible.builtin.debug:

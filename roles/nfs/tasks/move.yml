@@ -7,13 +7,12 @@
   any_errors_fatal: true
   block:
     - name: Check that all web servers of a moving share are in the play
-      ansible.builtin.assert:
+      lvs.ha_web.assert:
         that: __nfs_moves.absent | length == 0
         fail_msg: >-
           {{ __nfs_tried.moving | join(', ') }} cannot move without {{ __nfs_moves.absent | join(', ') }}: files
           uploaded there would be lost. The mounts are unchanged. Run site on all web servers at once, or continue
           without the files: -e nfs_copy=false.
-        quiet: true
 
     - name: Copy the files to the new share
       lvs.ha_web.shares:
@@ -61,7 +60,7 @@
         state: switched
 
     - name: Report the failed move
-      ansible.builtin.fail:
+      lvs.ha_web.fail:
         msg: The move was aborted, and the old share is still in use. Fix the errors above, and run site again.
 
 - name: Write the mount units of the new shares

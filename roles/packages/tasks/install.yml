@@ -1,23 +1,29 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Check that the host runs Debian
-  ansible.builtin.assert:
+- name: Check that the host is of the Debian family
+  lvs.ha_web.assert:
     that: ansible_facts['os_family'] | default('Debian') == 'Debian'
-    fail_msg: "{{ inventory_hostname }} does not run Debian. Use a host with Debian 12 or 13."
-    quiet: true
+    fail_msg: >-
+      {{ inventory_hostname }} runs {{ __packages_distribution }}, and the roles need Debian's packages. Nothing was
+      changed here. Use a host with Debian 12 or 13.
+
+- name: Check that the host runs Debian itself
+  lvs.ha_web.assert:
+    that: __packages_distribution == 'Debian'
+    fail_msg: >-
+      The roles are untried on {{ __packages_distribution }}. Begin with --check --diff, or use Debian 12 or 13.
+    warn: true
 
 # The directory tells the age of the lists: the files keep the times of the archive. Exit 3: missing or old.
 - name: List installed packages and check the age of the apt cache
-  ansible.builtin.shell:
+  lvs.ha_web.sh:
     cmd: |
       dpkg-query --show --showformat='${db:Status-Abbrev}${Package}\n' || exit
       cd /var/lib/apt/lists && set -- *_Packages* && test -e "$1" &&
         test "$(find . -maxdepth 0 -newermt '-{{ packages_cache_valid_time }} seconds')" || exit 3
   register: __packages_query
-  changed_when: false
   failed_when: __packages_query.rc | default(1) not in [0, 3]
-  check_mode: false
 
 # Also in check mode, which could not say anything about a bare node otherwise.
 - name: Update the apt cache

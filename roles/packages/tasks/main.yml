@@ -2,9 +2,5 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 # Once for each host and run: what roles install later is asked for again at most.
-- name: Prepare package installation
-  # As a role, so that Ansible checks what is declared.
-  ansible.builtin.include_role:
-    name: lvs.ha_web.packages
-    tasks_from: install
-  when: packages_installed is not defined
+- name: Prepare package installation, unless the playbook has
+  ansible.builtin.import_tasks: "{{ 'nothing.yml' if __prepared is defined else 'prepare.yml' }}"

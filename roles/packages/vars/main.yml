@@ -9,3 +9,5 @@ __packages_steps:
   - copy: {src: ha-web-keep.service, dest: /etc/systemd/system/ha-web-keep.service}
     restarts: ha-web-keep
   - systemd_service: {name: ha-web-keep, state: started, enabled: true}
+
+__packages_distribution: "{{ ansible_facts['distribution'] | default('Debian') }}"

@@ -10,7 +10,7 @@ argument_specs:
       - Requests for C(/health) are answered by PHP-FPM itself.
     options:
       php_version:
-        description: Version of PHP, such as V(8.2). Empty is the distribution's.
+        description: Version of PHP, such as V(8.2). Empty is the only one that is installed, or the distribution's.
         type: str
         default: ""
       php_extensions:

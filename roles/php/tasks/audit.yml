@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
+- name: Read PHP's version
+  ansible.builtin.import_tasks: version.yml
+
 - name: Audit PHP-FPM
   lvs.ha_web.ensure:
     steps: "{{ __php_steps.values() | flatten }}"

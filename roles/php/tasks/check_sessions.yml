@@ -8,5 +8,5 @@
   register: __php_sessions_checked
   when: __php_declared.store in ['files', 'shared']
   vars:
-    # Without the version, which needs facts.
+    # Without the version, which the host tells.
     __php_declared: "{{ lookup('lvs.ha_web.role', 'php') }}"

@@ -5,16 +5,14 @@
   ansible.builtin.import_tasks: preflight.yml
 
 - name: Warn of slow logs that stall locks on GlusterFS
-  ansible.builtin.debug:
-    msg: >-
-      WARNING: with the GlusterFS of Debian 12, the slow log deadlocks requests that wait for a session or another
-      lock. Remove slow_log_timeout from these php_pools: {{ __php_config.slow_logs_on_glusterfs | join(', ') }}.
-  when: __php_config.slow_logs_on_glusterfs is truthy and ansible_facts['distribution_major_version'] == '12'
+  ansible.builtin.include_tasks: check_slow_logs.yml
+  when: __php_config.slow_logs_on_glusterfs is truthy
 
 - name: Install PHP-FPM, and create the users of the pools
   lvs.ha_web.ensure:
     role: "{{ __php_role | lvs.ha_web.footprint(__php_steps) }}"
     steps: "{{ __php_steps.install }}"
+  when: __php_config.packages is not subset(packages_installed) or __php_config.store == 'shared'
 
 - name: Prepare the shared storage for sessions
   ansible.builtin.include_tasks: shared_sessions.yml
@@ -23,7 +21,7 @@
 - name: Configure and start PHP-FPM
   lvs.ha_web.ensure:
     role: "{{ __php_role }}"
-    steps: "{{ __php_steps.run }}"
+    steps: "{{ __php_steps.install + __php_steps.run }}"
     reload: "{{ not __reload_later | default(false) }}"
   # Requests wait during a reload, so one node reloads at a time.
   throttle: "{{ 0 if __reload_later | default(false) else 1 }}"

@@ -1,24 +1,29 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
+- name: Read PHP's version
+  ansible.builtin.import_tasks: version.yml
+
+- name: Check that the host can get PHP
+  lvs.ha_web.assert:
+    that: __php_version | length > 0
+    fail_msg: apt on {{ inventory_hostname }} has no package php-fpm. Check its sources, or set php_version.
+
 - name: Compute PHP's configuration
   ansible.builtin.set_fact:
     __php_config: "{{ lookup('lvs.ha_web.role', 'php', version=__php_version) }}"
   no_log: true
 
 - name: List the available PHP packages
-  ansible.builtin.command:
-    argv: [apt-cache, --generate, pkgnames, php]
+  lvs.ha_web.sh:
+    cmd: apt-cache --generate pkgnames php
   register: __php_available
-  changed_when: false
-  check_mode: false
   when: __php_config.packages is not subset(packages_installed)
 
 - name: Check PHP's pools, sessions and packages
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: not __php_errors
     fail_msg: "{{ __php_errors }}"
-    quiet: true
   vars:
     __php_errors: "{{ __php_config.errors if __php_available is skipped
       else lookup('lvs.ha_web.role', 'php', version=__php_version, available=__php_available.stdout_lines).errors }}"

@@ -53,8 +53,7 @@ __php_steps:
       watch: "{{ __php_directory }}"
 __php_role: {name: php, owns: [/var/log/ha-web-php-*.log*, /var/lib/php/ha-web-sessions]}
 
-__php_versions: {"12": "8.2", "13": "8.4"}
-__php_version: "{{ php_version | string or __php_versions[ansible_facts['distribution_major_version']] }}"
+__php_version: "{{ php_version | string or __php_of_host.stdout }}"
 __php_command: /usr/bin/php{{ __php_version }}
 __php_daemon: /usr/sbin/php-fpm{{ __php_version }}
 __php_directory: /etc/php/{{ __php_version }}/fpm

@@ -2,10 +2,9 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 - name: Check that the host is a real server
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: inventory_hostname in ha_web_topology.nodes
     fail_msg: "{{ inventory_hostname }} is neither in the group web nor a real server of a virtual service."
-    quiet: true
 
 - name: Check the NAT gateways
   ansible.builtin.include_tasks: gateways.yml

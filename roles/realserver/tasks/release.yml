@@ -3,12 +3,9 @@
 ---
 # Run this after the directors have stopped sending to the removed services.
 
-- name: List the VIPs, tunnels and NAT routes that are no longer declared
-  ansible.builtin.find:
-    paths: /etc/systemd/system/multi-user.target.wants
-    patterns: [ha-web-vip@*.service, ha-web-nat@*.service, ha-web-tunnel@*.service]
-    excludes: "{{ ['-'] + __realserver_config.units }}"
-    file_type: link
+- name: List the units of VIPs, tunnels and NAT routes
+  lvs.ha_web.sh:
+    cmd: ls /etc/systemd/system/multi-user.target.wants
   register: __realserver_held
 
 - name: Remove the undeclared VIPs, tunnels and NAT routes
@@ -16,4 +13,5 @@
     name: "{{ item }}"
     state: stopped
     enabled: false
-  loop: "{{ __realserver_held.files | map(attribute='path') | map('basename') }}"
+  loop: "{{ __realserver_held.stdout_lines | select('match', 'ha-web-(vip|nat|tunnel)@')
+    | reject('in', __realserver_config.units) }}"

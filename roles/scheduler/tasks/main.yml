@@ -5,12 +5,11 @@
   ansible.builtin.import_tasks: secrets.yml
 
 - name: Check that the scheduler's database exists
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: "'ha_web_scheduler' in __mariadb_existing or ansible_check_mode"
     fail_msg: >-
       No member of the database that can be reached has ha_web_scheduler. No task was changed. Run site.yml without tags
       and limit.
-    quiet: true
   when: __scheduler_has_database
 
 - name: Prepare package installation

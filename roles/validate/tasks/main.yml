@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Validate the inventory
-  ansible.builtin.import_tasks: preflight.yml
+- name: Validate the inventory, unless the playbook has
+  ansible.builtin.import_tasks: "{{ 'nothing.yml' if __prepared is defined else 'preflight.yml' }}"

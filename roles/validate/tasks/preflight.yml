@@ -2,10 +2,9 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 - name: Check the inventory for errors
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: __validate_errors | length == 0
     fail_msg: "{{ __validate_errors }}"
-    quiet: true
   run_once: true
 
 - name: Publish the normalised topology to all hosts

@@ -25,6 +25,7 @@ class CallbackModule(CallbackBase):  # type: ignore[misc]
         """Remember it: a block may still rescue it."""
         if not ignore_errors:
             failed = next((one for one in result.result.get("results", ()) if one.get("failed")), result.result)
+            failed = {**failed, "msg": failed.get("invocation", {}).get("reason") or failed.get("msg")}
             said = "\n".join(str(failed[key])[-500:] for key in ("msg", "stdout", "stderr") if failed.get(key))
             self._last[str(result.host)] = (f"task '{result.task.get_name()}' on {result.host}: {said}", said)
 

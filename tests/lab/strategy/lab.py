@@ -121,14 +121,14 @@ _OF_NO_NODE = {
         *("add_host", "assert", "debug", "fail", "group_by", "include_role", "include_tasks", "include_vars"),
         *("set_fact", "set_stats", "validate_argument_spec"),
     )
-}
+} | {"lvs.ha_web.assert", "lvs.ha_web.fail"}
 
 
 # Those that are short on a node.
 _BUILTIN = ("assemble", "command", "copy", "file", "find", "group", "shell", "slurp", "stat", "template", "uri", "user")
 _OURS = (
     *("claim", "declared", "ensure", "found", "ipvs_info", "nfs_info", "opcache_info", "page_digest"),
-    "track_files",
+    *("sh", "track_files"),
 )
 _SHORT = {
     *(f"lvs.ha_web.{name}" for name in _OURS),

@@ -7,7 +7,7 @@
   register: __eaccelerator_nginx
 
 - name: Fail if nginx is not set up
-  ansible.builtin.fail:
+  lvs.ha_web.fail:
     msg: "The control page needs nginx, and ha_web_eaccelerator_port is set: run the role nginx first."
   when: not ansible_check_mode and not __eaccelerator_nginx.stat.exists
 

@@ -18,10 +18,9 @@
   delay: 1
 
 - name: Check that nginx serves the control page
-  ansible.builtin.assert:
+  lvs.ha_web.assert:
     that: __eaccelerator_again.status | default(0) == 401
     fail_msg: >-
       nginx of {{ inventory_hostname }} does not serve the control page at 127.0.0.1:{{ __eaccelerator_port }}:
       {{ __eaccelerator_again.msg | default('no answer') }}. If something else listens there, choose another
       ha_web_eaccelerator_port. See /var/log/nginx/error.log.
-    quiet: true

@@ -14,7 +14,7 @@
     __eaccelerator_reloaded: true
 
 - name: Fail if PHP-FPM does not run with the declared settings
-  ansible.builtin.fail:
+  lvs.ha_web.fail:
     msg: >-
       PHP-FPM of {{ inventory_hostname }} {{ __eaccelerator_problem.words }}.
       {{ __eaccelerator_problem.remedy if __eaccelerator_answer else __eaccelerator_proof.msg }}

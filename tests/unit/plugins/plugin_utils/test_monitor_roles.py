@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import re
-from base64 import b64encode
 from typing import Any
 
 from ansible.parsing.dataloader import DataLoader
@@ -27,8 +26,8 @@ def role(name: str, host: str = "lvs1", **variables: Any) -> Role:
     )
 
 
-def slurped(text: str, host: str = "lvs1") -> dict[str, str]:
-    return {"item": host, "content": b64encode(text.encode()).decode()}
+def printed(text: str, host: str = "lvs1") -> dict[str, str]:
+    return {"item": host, "stdout": text}
 
 
 def credentials(*results: dict[str, Any]) -> Any:
@@ -39,7 +38,7 @@ def credentials(*results: dict[str, Any]) -> Any:
 
 
 def test_exporters_of_a_web_server() -> None:
-    made = _exporter.configure(role("exporter", "web1", nginx_status_listen="unix:/s", apache_status_port="0"), "12")
+    made = _exporter.configure(role("exporter", "web1", nginx_status_listen="unix:/s", apache_status_port="0"), "0.11")
     node, nginx = made["daemons"]
     assert "--collector.filesystem" in node["arguments"] and "--collector.ipvs" not in node["arguments"]
     assert nginx["arguments"] == ["--web.listen-address=192.0.2.21:9113", "--nginx.scrape-uri=unix:/s:/status"]
@@ -50,7 +49,7 @@ def test_exporters_of_a_web_server() -> None:
 def test_only_members_of_the_database_read_its_folder() -> None:
     topology = with_database("db1")
     member, other = (
-        _exporter.configure(role("exporter", one, ha_web_topology=topology), "12") for one in ("db1", "web1")
+        _exporter.configure(role("exporter", one, ha_web_topology=topology), "0.11") for one in ("db1", "web1")
     )
     assert "--collector.textfile.directory=/etc/ha-web-exporter/textfiles/*" in member["daemons"][0]["arguments"]
     assert member["links"] == [
@@ -63,12 +62,12 @@ def test_only_members_of_the_database_read_its_folder() -> None:
 
 
 def test_exporters_refuse_a_stranger_and_a_weak_secret() -> None:
-    errors = _exporter.configure(role("exporter", "other", exporter_peer_secret="guessable"), "12")["errors"]
+    errors = _exporter.configure(role("exporter", "other", exporter_peer_secret="guessable"), "0.11")["errors"]
     assert "other: is not a node" in errors and "hexadecimal" in errors and "guessable" not in errors
 
 
 def test_credentials_that_any_host_has_are_kept() -> None:
-    assert credentials({"unreachable": True}, slurped("a" * 64 + "\n"), slurped("# x\nadmin:$6$h\n")) == KEPT
+    assert credentials({"unreachable": True}, printed("a" * 64 + "\n"), printed("# x\nadmin:$6$h\n")) == KEPT
     made = _monitor.configure(role("monitor"), KEPT)
     assert (made["passwords"], made["hashes"]) == ({}, {"admin": "$6$h"})
     made = _monitor.configure(
@@ -78,7 +77,7 @@ def test_credentials_that_any_host_has_are_kept() -> None:
 
 
 def test_new_credentials() -> None:
-    new, other = credentials(slurped("short"), slurped("sysadmin:$6$h")), credentials()
+    new, other = credentials(printed("short"), printed("sysadmin:$6$h")), credentials()
     assert re.fullmatch("[0-9a-f]{64}", new["secret"]) and re.fullmatch("[0-9A-Za-z]{24}", new["password"])
     assert new["secret"] != other["secret"] and new["password"] != other["password"]
 
@@ -91,7 +90,7 @@ def test_peers_see_no_key_and_trust_no_authority() -> None:
     own = certificate("monitor.example.org")
     key, shown = _monitor.configure(role("monitor", monitor_certificate=own, monitor_key=KEY_TEXT), KEPT)["tls_files"]
     assert "PRIVATE KEY" in key["content"] and shown == {"file": "certificate.pem", "content": own}
-    results = [slurped(own + certificate("authority.example.org")), {"item": "off"}, slurped("", "empty")]
+    results = [printed(own + certificate("authority.example.org")), {"item": "off"}, printed("", "empty")]
     hostvars = {"lvs1": {"__monitor_certificates": {"results": results}}}
     trusted = role("monitor", hostvars=hostvars, __monitor_first="lvs1").variable("__monitor_trusted")
     assert trusted == [{"host": "lvs1", "pem": own.strip()}]
