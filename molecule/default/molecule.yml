@@ -8,8 +8,8 @@ scenario:
     - create
     - prepare
     - check
-    - converge
-    - idempotence
+    # In place of converge and idempotence.
+    - side_effect deploy.yml
     - verify
     - side_effect
     - destroy

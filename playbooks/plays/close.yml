@@ -6,7 +6,7 @@
   gather_facts: false
   tasks:
     - name: Renew the claim on the cluster
-      ansible.builtin.import_tasks: ../tasks/claim.yml
+      ansible.builtin.import_tasks: ../tasks/renew_claim.yml
       tags: [always]
 
     - name: Apply redirects to new ports, and close old ones

@@ -7,7 +7,7 @@
   gather_facts: false
   tasks:
     - name: Renew the claim on the cluster
-      ansible.builtin.import_tasks: ../tasks/claim.yml
+      ansible.builtin.import_tasks: ../tasks/renew_claim.yml
       tags: [always]
 
     - name: Drain the servers that leave the pool

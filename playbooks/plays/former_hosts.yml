@@ -1,14 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Find the former hosts of optional tiers and roles
+- name: Find the present and former hosts of optional tiers and roles
   hosts: "{{ groups | lvs.ha_web.cluster_groups(retired=true) }}"
   gather_facts: false
   tags: [always]
   vars:
     own: "{{ ha_web_topology.nodes[inventory_hostname] | default({'tiers': [], 'roles': []}) }}"
     optional: [database, arbitrator, replicated_storage, acme, scheduler, backup]
-    former: "{{ ha_web_traces.stdout_lines | select('in', optional) | reject('in', own.tiers + own.roles) }}"
+    former: "{{ ha_web_traces.stdout_lines | select('in', optional) | reject('in', own.tiers + own.roles)
+      | map('regex_replace', '^', 'former_') }}"
+    present: "{{ own.roles | select('in', ['scheduler', 'backup']) | map('regex_replace', '^', 'with_') }}"
     has_routers: "{{ 'routers' in ha_web_traces.stdout_lines or ha_web_topology.virtual_routers
       | selectattr('own_hosts') | selectattr('members', 'contains', inventory_hostname) | length > 0 }}"
   tasks:
@@ -35,8 +37,8 @@
           has monitor $records/monitor /etc/ha-web-monitor
       register: ha_web_traces
 
-    - name: Group the hosts that leave a tier, and those of virtual routers with hosts of their own
+    - name: Group the hosts that have an optional role, or leave one
       ansible.builtin.group_by:
         key: ha_web_{{ item }}
-      loop: "{{ ['former_'] | product(former) | map('join') + (['router_hosts'] if has_routers else []) }}"
+      loop: "{{ former + present + (['router_hosts'] if has_routers else []) }}"
       changed_when: false

@@ -100,8 +100,8 @@
     - name: Note the hosts that do not answer
       ansible.builtin.set_fact:
         ha_web_unreachable: "{{ (asked | selectattr('ha_web_reached.unreachable', 'defined')
-          | map(attribute='inventory_hostname') + ha_web_claim.results | selectattr('unreachable', 'defined')
-          | map(attribute='item')) | unique }}"
+          | map(attribute='inventory_hostname') + ha_web_claim.results | default([])
+          | selectattr('unreachable', 'defined') | map(attribute='item')) | unique }}"
       vars:
         asked: "{{ ansible_play_hosts_all | map('extract', hostvars) }}"
       run_once: true

@@ -3,19 +3,12 @@
 # When the web servers have their new users and folders, and before the old ones go.
 ---
 - name: Scheduled tasks and workers
-  hosts: "{{ ['web', 'ha_web_former_scheduler'] | select('in', groups) }}"
+  hosts: "{{ ['ha_web_with_scheduler', 'ha_web_former_scheduler'] | select('in', groups) }}"
   gather_facts: false
   tags: &tags [scheduler, application, backup]
   tasks:
-    - name: Deploy the scheduler
+    - name: Deploy or remove the scheduler
       ansible.builtin.include_role:
         name: lvs.ha_web.scheduler
+        tasks_from: "{{ 'uninstall' if 'ha_web_former_scheduler' in group_names else 'main' }}"
         apply: {tags: *tags}
-      when: "'scheduler' in ha_web_topology.nodes[inventory_hostname].roles | default([])"
-
-    - name: Remove the scheduler
-      ansible.builtin.include_role:
-        name: lvs.ha_web.scheduler
-        tasks_from: uninstall
-        apply: {tags: *tags}
-      when: "'ha_web_former_scheduler' in group_names"

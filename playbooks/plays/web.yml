@@ -35,7 +35,7 @@
       when: __application_plans | default([]) | selectattr('moves') | length > 0
 
     - name: Renew the claim on the cluster
-      ansible.builtin.import_tasks: ../tasks/claim.yml
+      ansible.builtin.import_tasks: ../tasks/renew_claim.yml
       tags: [always]
   roles:
     - role: lvs.ha_web.php
@@ -76,17 +76,11 @@
       when: __application_plans | default([]) | selectattr('working') | length > 0
 
     - name: Queue the server for a reload
-      when: __web_in_turn and __web_outdated | length > 0 and not ansible_check_mode
+      ansible.builtin.include_tasks:
+        file: ../tasks/queue_reload.yml
+        apply: {tags: *daemons}
       tags: *daemons
-      block:
-        - name: Remember the daemons to reload
-          ansible.builtin.set_fact:
-            __web_to_reload: "{{ __web_outdated }}"
-
-        - name: Add the server to the reload group
-          ansible.builtin.group_by:
-            key: ha_web_to_reload
-          changed_when: false
+      when: __web_in_turn and __web_outdated | length > 0 and not ansible_check_mode
 
 # Their daemons are not managed by this collection.
 - name: Other real servers
@@ -110,20 +104,7 @@
     entering: "{{ ha_web_topology.groups.web | reject('in', serving) }}"
     serving: "{{ ha_web_topology.groups.web | map('extract', hostvars) | selectattr('packages_installed', 'defined')
       | selectattr('packages_installed', 'contains', 'nginx') | map(attribute='inventory_hostname') }}"
-    statuses: "{{ ha_web_first_pages.results | map(attribute='status') }}"
   tasks:
-    - name: Request the home pages
-      ansible.builtin.include_tasks: ../tasks/first_pages.yml
+    - name: Compare the home pages
+      ansible.builtin.include_tasks: ../tasks/compare_new_server.yml
       when: entering | length > 0 and serving | length > 0 and not ansible_check_mode
-
-    - name: Check that a new server serves the same sites
-      lvs.ha_web.assert:
-        that: statuses | select('ge', 400) | length == 0 or statuses in others
-        fail_msg: >-
-          {{ inventory_hostname }} answers the first page of its sites with {{ statuses | join(', ') }}, and
-          {{ serving | first }} with {{ others | first | join(', ') }}. It has not entered the pool. Put your
-          application on it, then run this again.
-      when: inventory_hostname in entering and ha_web_first_pages is defined
-      vars:
-        others: "{{ serving | map('extract', hostvars, 'ha_web_first_pages') | map(attribute='results')
-          | map('map', attribute='status') | map('list') }}"

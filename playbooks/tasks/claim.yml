@@ -3,37 +3,18 @@
 # Claims the cluster for this run on its directors, whatever the limit, or renews that. Stops where another run has it.
 ---
 - name: Claim the cluster
-  run_once: true
+  ansible.builtin.import_tasks: renew_claim.yml
+
+- name: Record the directors that hold the claim
+  ansible.builtin.set_fact:
+    ha_web_claimed_on: "{{ ha_web_claimed_on | default(answered) }}"
   vars:
-    # All runs ask in one order, so the first director decides between two that begin together.
-    directors: "{{ ansible_play_batch | map('extract', hostvars, ['ha_web_topology', 'groups', 'directors']) | flatten
-      | unique | sort }}"
-    answers: "{{ ha_web_claim.results | default([]) | selectattr('holder', 'defined') }}"
-  block:
-    - name: Claim the cluster for this run
-      lvs.ha_web.claim:
-      delegate_to: "{{ item }}"
-      loop: "{{ ha_web_claimed_on | default(directors) }}"
-      loop_control:
-        break_when: ha_web_claim.holder | default({}) | length > 0
-      register: ha_web_claim
-      # A director that is off keeps nobody from deploying.
-      ignore_unreachable: true
-      # Otherwise one unreachable host ends the play for all.
-      ignore_errors: true
+    answered: "{{ ha_web_claim.results | default([]) | selectattr('holder', 'defined') | map(attribute='item') }}"
+  run_once: true
 
-    - name: Check that no other run has claimed the cluster
-      lvs.ha_web.assert:
-        that: answers | selectattr('holder') | length == 0
-        fail_msg: "{{ answers[-1].msg | default('') }}"
-      any_errors_fatal: true
-
-    - name: Check that a director holds the claim
-      lvs.ha_web.assert:
-        that: answers | length > 0
-        fail_msg: No director holds the claim of this run. Make sure that nobody else changes the cluster now.
-        warn: true
-
-    - name: Record the directors that hold the claim
-      ansible.builtin.set_fact:
-        ha_web_claimed_on: "{{ ha_web_claimed_on | default(answers | map(attribute='item')) }}"
+- name: Check that a director holds the claim
+  lvs.ha_web.assert:
+    that: ha_web_claimed_on | length > 0
+    fail_msg: No director holds the claim of this run. Make sure that nobody else changes the cluster now.
+    warn: true
+  run_once: true

@@ -4,7 +4,7 @@
 # director balances yet.
 ---
 - name: Renew the claim on the cluster
-  ansible.builtin.import_tasks: claim.yml
+  ansible.builtin.import_tasks: renew_claim.yml
 
 - name: Find the reachable directors
   ansible.builtin.import_tasks: ping_directors.yml

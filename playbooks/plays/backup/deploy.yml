@@ -3,19 +3,12 @@
 # Last, so that a repository that does not work keeps nothing else from being deployed.
 ---
 - name: Backups
-  hosts: "{{ ['web', 'ha_web_former_backup'] | select('in', groups) }}"
+  hosts: "{{ ['ha_web_with_backup', 'ha_web_former_backup'] | select('in', groups) }}"
   gather_facts: false
   tags: &tags [backup]
   tasks:
-    - name: Deploy backups
+    - name: Deploy or remove backups
       ansible.builtin.include_role:
         name: lvs.ha_web.backup
+        tasks_from: "{{ 'uninstall' if 'ha_web_former_backup' in group_names else 'main' }}"
         apply: {tags: *tags}
-      when: "'backup' in ha_web_topology.nodes[inventory_hostname].roles | default([])"
-
-    - name: Remove backups
-      ansible.builtin.include_role:
-        name: lvs.ha_web.backup
-        tasks_from: uninstall
-        apply: {tags: *tags}
-      when: "'ha_web_former_backup' in group_names"

@@ -31,7 +31,7 @@
     that: not __eaccelerator_config.errors
     fail_msg: "{{ __eaccelerator_config.errors }}"
 
-- name: Fail if eAccelerator's source is missing
-  lvs.ha_web.fail:
-    msg: eAccelerator must be built for PHP {{ __eaccelerator_version }}. Give its source in eaccelerator_native.
-  when: __eaccelerator_config.provider == 'native' and eaccelerator_native is falsy
+- name: Check that eAccelerator has a source, where it must be built
+  lvs.ha_web.assert:
+    that: __eaccelerator_config.provider != 'native' or eaccelerator_native is truthy
+    fail_msg: eAccelerator must be built for PHP {{ __eaccelerator_version }}. Give its source in eaccelerator_native.

@@ -1,24 +1,27 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-- name: Check the track files
+# A new director would send to servers that are drained.
+- name: Read drains and live weights from the other directors
   lvs.ha_web.track_files:
     virtual_services: "{{ ha_web_topology.virtual_services }}"
   check_mode: true
-  diff: false
   changed_when: false
-  register: __keepalived_tracked
+  delegate_to: "{{ item }}"
+  loop: "{{ __keepalived_peers | reject('in', ha_web_unreachable | default([])) }}"
+  register: __keepalived_ordered
+  ignore_unreachable: true
+  # Without it one host that cannot be reached ends the play for all.
+  ignore_errors: true
 
-- name: Create the missing track files
-  ansible.builtin.include_tasks: create_track_files.yml
-  when: __keepalived_tracked.diff.after is truthy
+# keepalived would create them as well, but readable only by root.
+- name: Create the track files
+  lvs.ha_web.track_files:
+    virtual_services: "{{ ha_web_topology.virtual_services }}"
+    orders: "{{ __keepalived_ordered.results | map(attribute='orders', default={}) | combine }}"
 
 - name: Create keepalived's FIFOs
-  lvs.ha_web.sh:
-    cmd: |
-      test ! -e {{ __keepalived_fifos.lvs }} || exit 0
-      echo missing
-      {{ '' if ansible_check_mode else 'systemd-tmpfiles --create ' ~ __keepalived_tmpfiles }}
-  register: __keepalived_fifos_made
-  changed_when: __keepalived_fifos_made.stdout == 'missing'
+  ansible.builtin.command:
+    argv: [systemd-tmpfiles, --create, "{{ __keepalived_tmpfiles }}"]
+    creates: "{{ __keepalived_fifos.lvs }}"
   when: ha_web_topology.monitor.enabled

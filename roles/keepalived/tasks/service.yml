@@ -2,18 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 - name: Compare the running keepalived with its program and configuration
-  lvs.ha_web.sh:
-    executable: /bin/bash
-    cmd: |
-      set -o pipefail
-      {{ __keepalived_says }} | diff --new-file {{ __keepalived_said }} - |
-        awk '/^<|^> anew/ { print $2 }' | sort --unique
-      test ! -e {{ __keepalived_guard_order }} || echo guarded
-      program=$(readlink /proc/$(systemctl show --property=MainPID --value keepalived)/exe) || exit 0
-      echo running
-      test "${program%(deleted)}" = "$program" || echo replaced
-      {{ __keepalived_has_read }} || echo unread
-  register: __keepalived_runs
+  ansible.builtin.import_tasks: state.yml
 
 - name: Restart keepalived after an upgrade or on request
   ansible.builtin.include_tasks: restart.yml
@@ -23,7 +12,6 @@
   lvs.ha_web.ensure:
     role: "{{ __keepalived_role }}"
     steps: "{{ __keepalived_steps.run }}"
-  when: __keepalived_differs
 
 - name: Apply VRRP changes on all directors
   ansible.builtin.include_tasks: apply_vrrp_changes.yml
@@ -35,7 +23,7 @@
     name: keepalived
     state: reloaded
   when:
-    - __keepalived_written.unread | default([]) | length > 0
+    - __keepalived_written.unread | length > 0
     - __keepalived_restarted is not defined and not __keepalived_vrrp_changed
 
 - name: Remove stale track files

@@ -74,7 +74,11 @@ __keepalived_role:
   replaces: [/etc/iproute2/rt_addrprotos.d/keepalived.conf]
   directories: [/etc/iproute2/rt_addrprotos.d]
 
-__keepalived_differs: "{{ __keepalived_compared is skipped or __keepalived_compared.changes is truthy }}"
+# In site a director waits for no other, so one on which nothing differs can leave out the rest of the role.
+__keepalived_comparable: "{{ __keepalived_director and __keepalived_in_site | default(false)
+  and __keepalived_known.stdout_lines | length > 0 and not keepalived_restart | bool }}"
+__keepalived_differs: "{{ __keepalived_compared.changes is truthy or __keepalived_tracked.diff.after is truthy
+  or __keepalived_runs.stdout_lines != ['running'] }}"
 __keepalived_self: "{{ lookup('lvs.ha_web.role', 'keepalived') }}"
 __keepalived_address: "{{ ha_web_topology.nodes[inventory_hostname].address }}"
 __keepalived_director: "{{ inventory_hostname in ha_web_topology.groups.directors }}"

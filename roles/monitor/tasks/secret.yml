@@ -8,8 +8,8 @@
     that: not __monitor_errors
     fail_msg: "{{ __monitor_errors }}"
   vars:
-    __monitor_errors: "{{ lookup('lvs.ha_web.role', 'monitor').errors }}"
-  when: inventory_hostname in __monitor_hosts
+    __monitor_errors: "{{ lookup('lvs.ha_web.role', 'monitor').errors
+      if inventory_hostname in __monitor_hosts else '' }}"
 
 - name: Load the monitor's secret
   ansible.builtin.import_tasks: credentials.yml

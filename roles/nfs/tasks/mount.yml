@@ -14,30 +14,9 @@
   vars:
     others: "{{ lookup('lvs.ha_web.role', 'nfs', play_hosts=ansible_play_hosts_all).same_name }}"
 
-# Imported: a skipped task also resets __nfs_tried, which an earlier play of the run may have set.
-- name: Test-mount new shares
-  ansible.builtin.import_tasks: test_mount.yml
-  when: __nfs_client.external | length > 0 or __nfs_host.sources | difference(declared) | length > 0
-  vars:
-    __nfs_on_trial: "{{ __nfs_client.mounts }}"
-    declared: "{{ nfs_mounts | map(attribute='source') }}"
-
-- name: Migrate the files of shares that move
-  ansible.builtin.include_tasks: move.yml
-  when: nfs_copy | bool and __nfs_tried.moving | default([]) | length > 0
-
-- name: Abandon unfinished copies on shares that are used as they are
-  lvs.ha_web.shares:
-    mounts: "{{ __nfs_client.mounts | selectattr('name', 'in', __nfs_tried.moving) }}"
-    secrets: "{{ nfs_secrets }}"
-    state: abandoned
-  when: not nfs_copy | bool and __nfs_tried.moving | default([]) | length > 0
-
-- name: Stop the storage watcher before shares are unmounted
-  ansible.builtin.systemd_service:
-    name: ha-web-storage
-    state: stopped
-  when: __nfs_obsolete | length > 0
+- name: Prepare the shares that are external, new or obsolete
+  ansible.builtin.include_tasks: prepare_mounts.yml
+  when: __nfs_needs_trial or __nfs_obsolete | length > 0
 
 - name: Install the storage clients, the mount units and the storage watcher
   lvs.ha_web.ensure:
@@ -47,32 +26,8 @@
   register: __nfs_mounted
 
 - name: Remount the shares whose settings have changed
+  ansible.builtin.include_tasks: remount.yml
   when: __nfs_mounted.unread | length > 0
-  vars:
-    switched: "{{ __nfs_client.mounts | selectattr('type', 'eq', 'glusterfs')
-      | selectattr('unit', 'in', __nfs_mounted.unread) }}"
-    following: "{{ __nfs_tried.following | default([]) }}"
-  block:
-    # A unit that is older than its file would be mounted anew.
-    - name: Keep the mounts that follow a replaced host by themselves
-      ansible.builtin.file:
-        path: /etc/systemd/system/{{ item }}
-        modification_time: "197001020000.00"
-      loop: "{{ following }}"
-
-    # Mounts of NFS would share their options with those that they replace.
-    - name: Replace mounts of GlusterFS in an instant
-      lvs.ha_web.shares:
-        mounts: "{{ switched | rejectattr('unit', 'in', following) }}"
-        state: switched
-      when: switched | length > following | length
-
-    - name: Unmount the other shares, and restart the storage watcher
-      lvs.ha_web.ensure:
-        steps:
-          - systemd_service: {name: "{item}", state: stopped}
-            each: "{{ __nfs_mounted.unread | difference(switched | map(attribute='unit')) }}"
-          - systemd_service: {name: ha-web-storage, state: restarted}
 
 # A server that is down is no reason to leave a web server as it is.
 - name: Wait until the shares are mounted
@@ -85,7 +40,8 @@
   retries: 25
   delay: 3
 
-- name: Report shares that are not mounted
-  ansible.builtin.debug:
-    msg: "{{ inventory_hostname }} goes on without storage: {{ __nfs_status.stdout }}"
-  when: not ansible_check_mode and __nfs_status.stdout != __nfs_all_there
+- name: Warn of shares that are not mounted
+  lvs.ha_web.assert:
+    that: ansible_check_mode or __nfs_status.stdout == __nfs_all_there
+    fail_msg: "{{ inventory_hostname }} goes on without storage: {{ __nfs_status.stdout }}"
+    warn: true

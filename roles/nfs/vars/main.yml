@@ -95,6 +95,8 @@ __nfs_role:
 __nfs_node: "{{ ha_web_topology.nodes[inventory_hostname] | default({}) }}"
 __nfs_serves: "{{ nfs_exports | length > 0 or 'storage' in group_names }}"
 __nfs_mounts_any: "{{ nfs_mounts | length > 0 }}"
+__nfs_needs_trial: "{{ __nfs_client.external | length > 0
+  or __nfs_host.sources is not subset(nfs_mounts | map(attribute='source')) }}"
 __nfs_client: "{{ lookup('lvs.ha_web.role', 'nfs') }}"
 __nfs_moves: "{{ lookup('lvs.ha_web.role', 'nfs', batch=ansible_play_batch).moves }}"
 # Versions 2 and 3 alone need them. A host that mounts something by version 3 keeps them.

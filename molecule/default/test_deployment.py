@@ -1,0 +1,35 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""The first deployment, by Ansible as users have it: lab/stock.py."""
+
+from __future__ import annotations
+
+from lab import playbook, stock
+from lab.cluster import Cluster
+from lab.settings import REPO
+
+# Without pipelining, where a module takes five. A file that travels alone takes eleven.
+MOST_CALLS_FOR_A_HOST = 300
+LOGIN = """
+- hosts: web1
+  gather_facts: false
+  tasks:
+    - ansible.builtin.shell: test "$(umask) $SUDO_USER" = "0077 admin" && ! runuser -u admin -- sudo -kn true
+"""
+
+
+def test_stock_ansible_deploys_the_cluster(cluster: Cluster) -> None:
+    with stock.controller(cluster) as controller:
+        (login := controller.home / "login.yml").write_text(LOGIN)
+        controller.run(login)
+        ran = controller.run("lvs.ha_web.site")
+    print(f"{ran.seconds:.0f} s, {ran.calls} calls of SSH and SFTP")
+    assert "WARNING]" not in ran.said, ran.said
+    assert "turns and drains" not in ran.said
+    assert ran.calls < MOST_CALLS_FOR_A_HOST * len(cluster.topology["nodes"])
+    cluster.wait_until_healthy()
+
+
+def test_second_run_changes_nothing(cluster: Cluster) -> None:
+    said = playbook.output(cluster.engine, cluster.inventory, REPO / "playbooks/site.yml")
+    assert not any(playbook.recap(said).values()), said
