@@ -6,7 +6,7 @@ SHELL := /bin/bash
 .PHONY: help venv up proof kills rehearse status shell down engine-up engine-down engine-status \
         readmes docs lint unit page-test sanity ee-test engine-test integration \
         bench bench-ipvs bench-topology bench-faults bench-web bench-balancer bench-php bench-pages \
-        molecule molecule-all again soak test newcomer release clean-cache
+        molecule molecule-all again soak test jobs newcomer release clean-cache
 LAB := PYTHONPATH=tests .venv/bin/python -m lab
 # Those tests also look at pages in a browser.
 molecule molecule-all again soak page-test test: export HA_WEB_TESTS := 1
@@ -14,10 +14,13 @@ molecule molecule-all again soak page-test test: export HA_WEB_TESTS := 1
 FAILED = build/failures/$(SCENARIO)
 # Pure as well, but in a browser, or in promtool.
 PAGE_TESTS := tests/unit/roles/monitor/page tests/unit/roles/monitor/prometheus
+# The checks beside the scenarios. make test runs all but docs.
+QUICK := lint unit docs sanity page-test ee-test
+WITH_ENGINE := engine-test integration
 # What makes the documentation; ansible-core is that of .venv.
 DOCS := build/venv-docs
 # A cluster to look at needs less than the tests do.
-up proof kills rehearse status shell down bench-balancer: export HA_WEB_ONLY_UP := 1
+up proof kills rehearse status shell down bench-balancer jobs: export HA_WEB_ONLY_UP := 1
 # The full rate of requests.
 bench-faults: export HA_WEB_SOAK := 1
 NODE ?= lvs1
@@ -98,7 +101,7 @@ engine-test: venv ## the life of the embedded engine, beside one that may be run
 integration: venv ## the modules on the real kernel, keepalived.conf in keepalived: make integration ARGS="-k scheduler"
 	@$(LAB) integration $(ARGS)
 
-bench: venv ## the whole cluster deployed and run again, beside a floor, a peer and keepalived's own times, as ratios
+bench: venv ## the cluster deployed by stock Ansible and run again, beside 0.4.0, a peer and keepalived's own times
 	@$(LAB) run .venv/bin/python -m lab.bench.site --inventory molecule/default/inventory --out build/bench-site
 
 bench-ipvs: venv ## large IPVS tables beside ipvsadm and pyroute2: times, memory, messages (7 minutes)
@@ -140,7 +143,10 @@ soak: venv ## repeats, long runs and variants, in parts of about an hour: make s
 test: venv ## all that must pass before a merge
 	@echo "unit tests and the engine's life, beside each other; each is shown when it has ended"
 	@$(MAKE) --no-print-directory --jobs=2 --output-sync=target unit engine-test
-	@$(LAB) lanes --without=database --without=pair lint integration sanity page-test ee-test
+	@$(LAB) lanes --without=database --without=pair $(filter-out unit engine-test docs,$(WITH_ENGINE) $(QUICK))
+
+jobs: venv ## as JSON, what the workflows run: the checks, all scenarios, all parts of soak
+	@$(LAB) jobs "$(QUICK)" "$(WITH_ENGINE)"
 
 newcomer: ## the README's commands in a fresh clone with empty caches, timed (15 minutes)
 	@python3 tests/newcomer.py

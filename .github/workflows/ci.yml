@@ -10,18 +10,42 @@ name: CI
     branches: [main]
   pull_request:
   schedule:
-    # What changes around us: Debian's archive and the package index.
+    # The soaks, and what changes around us: Debian's archive and the package index.
     - cron: "17 4 * * 1"
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
+  list:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    container: debian:bookworm
+    outputs:
+      quick: ${{ steps.list.outputs.quick }}
+      lab: ${{ steps.list.outputs.lab }}
+    steps:
+      - name: Install what clones and makes
+        run: apt-get update && apt-get install --yes --no-install-recommends git make ca-certificates jq
+
+      - name: Clone
+        uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+
+      - name: List the jobs; soaks only by schedule or by hand
+        id: list
+        env:
+          SOAKS: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
+        run: >-
+          make --silent jobs | tail --lines=1 | jq --exit-status --raw-output
+          '"quick=\(.quick)", "lab=\(.lab + if env.SOAKS == "true" then .soaks else [] end)"' >>"$GITHUB_OUTPUT"
+
   quick:
+    needs: list
     name: ${{ matrix.target }}
     runs-on: ubuntu-24.04
     timeout-minutes: 30
@@ -30,7 +54,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [lint, unit, docs, page-test, sanity, ee-test]
+        target: ${{ fromJSON(needs.list.outputs.quick) }}
     steps:
       - name: Install what clones and makes
         run: apt-get update && apt-get install --yes --no-install-recommends git make ca-certificates
@@ -42,25 +66,14 @@ jobs:
         run: make ${{ matrix.target }}
 
   lab:
+    needs: list
     name: ${{ matrix.run }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: ${{ startsWith(matrix.run, 'soak') && 360 || 90 }}
     strategy:
       fail-fast: false
       matrix:
-        run:
-          - engine-test
-          - integration
-          - molecule SCENARIO=database
-          - molecule SCENARIO=default
-          - molecule SCENARIO=faults
-          - molecule SCENARIO=forwarding
-          - molecule SCENARIO=ipvs
-          - molecule SCENARIO=pair
-          - molecule SCENARIO=three_hosts
-          - molecule SCENARIO=roles
-          - molecule SCENARIO=upgrade
-          - molecule SCENARIO=web
+        run: ${{ fromJSON(needs.list.outputs.lab) }}
     steps:
       - name: Clone
         uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2

@@ -53,7 +53,7 @@
         ansible_connection: local
         ansible_python_interpreter: "{{ ansible_playbook_python }}"
         # Every scenario is of both: nodes with even numbers run the second one.
-        releases: "{{ lookup('ansible.builtin.env', 'HA_WEB_RELEASE') | split }}"
+        releases: "{{ lab_release | default(lookup('ansible.builtin.env', 'HA_WEB_RELEASE')) | split }}"
 
     - name: Wait until systemd is up
       ansible.builtin.raw: >-

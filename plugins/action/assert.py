@@ -9,7 +9,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 
-from ..plugin_utils._failures import refusal
+from ..plugin_utils._failures import RefusalError
 
 
 class ActionModule(ActionBase):
@@ -30,5 +30,5 @@ class ActionModule(ActionBase):
         if all(self._templar.evaluate_conditional(one) for one in conditions):
             return {"changed": False}
         if not given["warn"]:
-            raise refusal(given["fail_msg"])
+            raise RefusalError(given["fail_msg"])
         return {"changed": False, "warnings": [given["fail_msg"]]}

@@ -9,7 +9,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 
-from ..plugin_utils._failures import refusal
+from ..plugin_utils._failures import RefusalError
 
 
 class ActionModule(ActionBase):
@@ -20,4 +20,4 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         super().run(tmp, task_vars)
         _found, given = self.validate_argument_spec({"msg": {"type": "raw", "required": True}})
-        raise refusal(given["msg"])
+        raise RefusalError(given["msg"])

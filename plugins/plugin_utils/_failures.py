@@ -10,12 +10,16 @@ from typing import Any
 from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure
 
 
-def refusal(message: object) -> AnsibleActionFail:
-    """Return the error to raise. A rescue finds the message in ``ansible_failed_result.invocation.reason``."""
-    text = "\n".join(map(str, message)) if isinstance(message, list) else str(message)
-    # Ansible leaves invocation out of what it prints.
-    result = {"changed": False, "msg": "See the error above.", "invocation": {"reason": text}}
-    return AnsibleActionFail(text, result=result)
+class RefusalError(AnsibleActionFail):  # type: ignore[misc]
+    """A rescue finds the message in ``ansible_failed_result.invocation.reason``, which Ansible does not print."""
+
+    def __init__(self, message: object) -> None:
+        text = "\n".join(map(str, message)) if isinstance(message, list) else str(message)
+        super().__init__(text, result={"invocation": {"reason": text}})
+
+    @property
+    def result_contribution(self) -> Mapping[str, Any]:
+        return {**super().result_contribution, "msg": "See the error above."}
 
 
 def unreachable(error: AnsibleConnectionFailure) -> Mapping[str, Any]:

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import argparse
+import json
 import os
 import sys
 from collections.abc import Callable, Sequence
@@ -102,6 +103,13 @@ def _soak(arguments: Arguments) -> None:
     sys.exit(soak.run(*arguments))
 
 
+def _jobs(arguments: Arguments) -> None:
+    quick, with_engine = (one.split() for one in arguments)
+    scenarios = [f"molecule SCENARIO={name}" for name in lanes.scenarios()]
+    parts = [f"soak PART={name}" for name in soak.parts()]
+    report.say(json.dumps({"quick": quick, "lab": [*with_engine, *scenarios], "soaks": parts}))
+
+
 def _bench_ipvs(_arguments: Arguments) -> None:
     bench.run(BUILD / "bench-ipvs.json", BUILD / "bench-ipvs.md")
 
@@ -125,6 +133,7 @@ _COMMANDS: dict[str, tuple[str, Callable[[Arguments], None]]] = {
     "again": ("run one test, named as pytest does [SCENARIO]", _again),
     "lanes": ("run make's TARGETs... and the scenarios [--without=NAME], in two lanes where there is room", _lanes),
     "soak": ("run a PART of what is too long for every run of the tests", _soak),
+    "jobs": ("make's QUICK and WITH_ENGINE targets, the scenarios and the soaks, as JSON", _jobs),
     "bench-ipvs": ("large IPVS tables, beside ipvsadm and pyroute2, measured", _bench_ipvs),
     "bench-topology": ("large topologies, from the inventory to keepalived's table, measured", _bench_topology),
     "run": ("run COMMAND... with the engine's environment", _run),

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""The whole cluster deployed, and run again without a change: beside a floor, a peer and keepalived's own times.
+"""The cluster deployed by stock Ansible, and run again: beside release 0.4.0, a peer and keepalived's own times.
 
     python -m lab.bench.site --inventory FOLDER --out FILE
 
@@ -15,14 +15,16 @@ import re
 import shutil
 import statistics
 import sys
-import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import asdict, dataclass
 from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any
 
-from .. import cache, playbook
+import ansible_mitogen
+import yaml
+
+from .. import cache, playbook, stock
 from ..cluster import Cluster
 from ..commands.proof import versions
 from ..faults import masters
@@ -30,40 +32,21 @@ from ..measure import outage
 from ..measure.load import PATIENCE_S, Load
 from ..report import LabError, Steps
 from ..settings import BUILD, CACHE, REPO
-from ..tools import pythons
+from ..tools import applications, pythons
 from .command_line import command
 from .ipvs import table
 
 ROUNDS = 3
 REQUESTS = 300
-# What a run without a change may take, as a multiple of the floor.
-GOAL = 1.5
 
 SITE = REPO / "playbooks/site.yml"
 _SHARED = REPO / "molecule/shared"
 _FOLDER = BUILD / "bench-site"
-
-LAB = "Mitogen"
-WAYS: dict[str, dict[str, str]] = {
-    LAB: {},
-    "linear, pipelining": {"ANSIBLE_STRATEGY": "linear", "ANSIBLE_PIPELINING": "true"},
-    "linear": {"ANSIBLE_STRATEGY": "linear", "ANSIBLE_PIPELINING": "false"},
-}
-# To Ansible itself an interpreter is one word. The lab's inventories have it begin with nice.
-_ONE_WORD = ("--extra-vars=ansible_python_interpreter=/usr/bin/python3",)
-
-# By role: where it has a service, and which. What a role loads, sets or writes beside it is not looked at.
-SERVICES = {
-    "firewall": ("directors:web:storage", "ha-web-firewall"),
-    "nfs": ("web:storage", "{{ 'nfs-server' if inventory_hostname in groups.storage else 'ha-web-storage' }}"),
-    "php": ("web", "php*-fpm.service"),
-    "apache": ("web", "apache2"),
-    "nginx": ("web", "nginx"),
-    "realserver": ("web", "ha-web-vip@*"),
-    "handover": ("directors", "ha-web-handover"),
-    "keepalived": ("directors", "keepalived"),
-    "exporter": ("directors:web:storage", "prometheus-node-exporter"),
-    "monitor": ("directors", "ha-web-monitor"),
+_WORDPRESS = REPO / "tests/lab/bench/wordpress/hosts.yml"
+_RELEASE = REPO / "tests/releases/lvs-ha_web-0.4.0.tar.gz"
+_MITOGEN = {
+    "ANSIBLE_STRATEGY": "mitogen_linear",
+    "ANSIBLE_STRATEGY_PLUGINS": str(Path(ansible_mitogen.__file__).parent / "plugins/strategy"),
 }
 
 # What the peer makes, and no more: keepalived, nginx, Apache and PHP-FPM.
@@ -71,7 +54,8 @@ _SAME = (
     "--tags=validate,php,apache,nginx,realserver,ipvsadm,keepalived",
     '--extra-vars={"ha_web_firewall": false, "ha_web_monitor": false, "ha_web_shares": []}',
 )
-WHOLE, SAME = "lvs.ha_web, the whole cluster", "lvs.ha_web, what the peer makes"
+WHOLE, EARLIER, SAME = "whole cluster", "whole cluster, 0.4.0", "four daemons"
+FIRST, AGAIN, DEPLOY = "first run", "no change", "deploy"
 PEER = "debops==3.3.2"
 _PACKAGES = (PEER, "netaddr==1.3.0")  # a filter of its wants the second
 _PEER_PLAYBOOK = REPO / "tests/lab/bench/debops.yml"
@@ -88,53 +72,36 @@ DEFAULTS: dict[str, Any] = {
 }
 
 _TASK = re.compile(r"^TASK \[", re.M)
-_RECAP = re.compile(r"^(\S+) +: ok=(\d+) +changed=(\d+) .* skipped=(\d+) ", re.M)
 
 Detail = Callable[[str], None]
 
 
 @dataclass(frozen=True)
 class Run:
-    """One run of a playbook: seconds of the clock, tasks, and of all nodes together what was done and changed."""
+    """One run of a playbook; ``calls`` are those of SSH and SFTP."""
 
     seconds: float
+    calls: int
     tasks: int
-    nodes: int
-    done: int
-    skipped: int
+    lines: int
+    skipping: int
     changed: int
 
 
-def reading(said: str, seconds: float) -> Run:
+Runs = dict[str, list[Run]]
+
+
+def reading(ran: stock.Ran) -> Run:
     """Return what the output of a playbook says.
 
     Raises:
         LabError: it has no recap.
     """
-    hosts = [tuple(map(int, numbers)) for _name, *numbers in _RECAP.findall(said)]
-    if not hosts:
+    said = ran.said
+    if not (changes := playbook.recap(said)):
         raise LabError(f"no recap in:\n{said}")
-    done, changed, skipped = (sum(column) for column in zip(*hosts))
-    return Run(round(seconds, 2), len(_TASK.findall(said)), len(hosts), done, skipped, changed)
-
-
-def timed(cluster: Cluster, book: Path, *arguments: str, **settings: str) -> Run:
-    """Run a playbook."""
-    begun = time.monotonic()
-    said = playbook.output(cluster.engine, cluster.inventory, book, *arguments, **settings)
-    return reading(said, time.monotonic() - begun)
-
-
-def unchanged(cluster: Cluster, book: Path, *arguments: str, **settings: str) -> Run:
-    """Run a playbook that must not change anything.
-
-    Raises:
-        LabError: something changed.
-    """
-    run = timed(cluster, book, *arguments, **settings)
-    if run.changed:
-        raise LabError(f"{book.name}: a run that should change nothing changed {run.changed} things")
-    return run
+    counts = len(_TASK.findall(said)), said.count("\n"), said.count("\nskipping: ")
+    return Run(round(ran.seconds, 2), ran.calls, *counts, sum(changes.values()))
 
 
 def anew(cluster: Cluster, detail: Detail) -> None:
@@ -161,49 +128,60 @@ def serves(cluster: Cluster) -> None:
 def deployed(
     cluster: Cluster,
     detail: Detail,
-    book: Path,
+    book: Path | str,
     *arguments: str,
-    ours: bool = True,
-    rounds: int = ROUNDS,
+    archive: Path | None = None,
     settings: Mapping[str, str] | None = None,
-) -> dict[str, list[Run]]:
-    """Deploy on new nodes, see that it serves, and run again; ours must not change anything then."""
-    run = unchanged if ours else timed
+) -> Runs:
+    """Deploy on new nodes, with pipelining, see that it serves, and run again.
+
+    Raises:
+        LabError: one of our playbooks changed something then.
+    """
     anew(cluster, detail)
-    detail(f"{book.stem}: first run")
-    first = timed(cluster, book, *arguments, **(settings or {}))
-    serves(cluster)
-    again = []
-    for turn in range(rounds):
-        detail(f"{book.stem}: no change, {turn + 1} of {rounds}")
-        again.append(run(cluster, book, *arguments, **(settings or {})))
-    return {"first": [first], "no change": again}
+    with stock.controller(cluster, archive, pipelining=True) as controller:
+        detail(FIRST)
+        runs = {FIRST: [reading(controller.run(book, *arguments, **(settings or {})))], AGAIN: []}
+        serves(cluster)
+        for turn in range(ROUNDS):
+            detail(f"{AGAIN}, {turn + 1} of {ROUNDS}")
+            runs[AGAIN].append(reading(controller.run(book, *arguments, **(settings or {}))))
+    if book != _PEER_PLAYBOOK and any(run.changed for run in runs[AGAIN]):
+        raise LabError(f"{book}: a run that should change nothing changed something")
+    return runs
 
 
-# The floor
+def other_ways(cluster: Cluster) -> dict[str, Runs]:
+    """Run again without pipelining, and by Mitogen as it is published."""
+    with stock.controller(cluster) as controller:
+        return {
+            f"{WHOLE}, no pipelining": {AGAIN: [reading(controller.run("lvs.ha_web.site"))]},
+            f"{WHOLE}, Mitogen": {AGAIN: [reading(controller.run("lvs.ha_web.site", **_MITOGEN))]},
+        }
 
 
-def floor() -> list[dict[str, Any]]:
-    """Return a playbook that gathers facts and then asks for the service of each role."""
-    everywhere = ":".join(sorted({group for hosts, _unit in SERVICES.values() for group in hosts.split(":")}))
-    plays: list[dict[str, Any]] = [{"hosts": everywhere, "gather_facts": True}]
-    for hosts, unit in SERVICES.values():
-        asked = {"ansible.builtin.command": {"argv": ["systemctl", "is-active", unit]}, "changed_when": False}
-        plays.append({"hosts": hosts, "gather_facts": False, "tasks": [asked]})
-    return plays
-
-
-FLOORS: dict[str, list[dict[str, Any]]] = {
-    "facts alone": floor()[:1],
-    "facts, and `systemctl is-active` for each role": floor(),
-}
-
-
-def written(number: int, plays: Sequence[Mapping[str, Any]]) -> Path:
-    """Write a playbook; return where."""
-    file = _FOLDER / f"floor-{number}.yml"
-    file.write_text(json.dumps(plays, indent=1) + "\n", encoding="utf-8")
-    return file
+def wordpress(detail: Detail) -> Runs:
+    """Deploy a newer WordPress to three web servers."""
+    declared = yaml.safe_load(_WORDPRESS.read_text(encoding="utf-8"))["all"]
+    for number in (2, 3):
+        host = {"ansible_host": f"ha-web-bench-web{number}", "lab_number": 20 + number}
+        declared["children"]["web"]["hosts"][f"web{number}"] = host
+    source = Path(shutil.copy(applications.archive("wordpress"), _FOLDER / "wordpress.tar.gz"))
+    declared["vars"]["ha_web_applications"][0]["source"] = str(source)
+    inventory = _FOLDER / "wordpress"
+    inventory.mkdir(exist_ok=True)
+    (inventory / "hosts.yml").write_text(yaml.safe_dump({"all": declared}), encoding="utf-8")
+    cluster = Cluster(inventory)
+    anew(cluster, detail)
+    playbook.run(cluster.engine, inventory, SITE, detail)
+    shutil.copy(applications.archive("wordpress", "trixie"), source)
+    with stock.controller(cluster, pipelining=True) as controller:
+        detail(DEPLOY)
+        run = reading(controller.run("lvs.ha_web.deploy"))
+    if not run.changed:
+        raise LabError("deploy has found no new release")
+    playbook.output(cluster.engine, inventory, _SHARED / "destroy.yml")
+    return {DEPLOY: [run]}
 
 
 # The peer
@@ -213,7 +191,7 @@ def _debops(part: Path) -> None:
     pythons.install(part, "--no-deps", *_PACKAGES)
 
 
-def peer(cluster: Cluster, detail: Detail) -> dict[str, list[Run]]:
+def peer(cluster: Cluster, detail: Detail) -> Runs:
     """Reach the same end state by the roles of the peer."""
     packages = cache.get(CACHE, "debops", cache.key("debops 2", *_PACKAGES), _debops)
     topology = _FOLDER / "topology.json"
@@ -225,7 +203,7 @@ def peer(cluster: Cluster, detail: Detail) -> dict[str, list[Run]]:
         "ANSIBLE_INJECT_FACT_VARS": "true",
         "ANSIBLE_ALLOW_BROKEN_CONDITIONALS": "true",
     }
-    return deployed(cluster, detail, _PEER_PLAYBOOK, f"--extra-vars=@{topology}", ours=False, settings=settings)
+    return deployed(cluster, detail, _PEER_PLAYBOOK, f"--extra-vars=@{topology}", settings=settings)
 
 
 # Failover
@@ -268,95 +246,58 @@ def measure(cluster: Cluster) -> dict[str, Any]:
     """Return all figures."""
     _FOLDER.mkdir(parents=True, exist_ok=True)
     own = Cluster(with_defaults(cluster.inventory))
-    steps = Steps(5)
-    runs: dict[str, dict[str, list[Run]]] = {}
-    with steps.step("peer") as detail:
-        runs[PEER] = peer(cluster, detail)
-        detail(PEER)
-    with steps.step("the same") as detail:
-        runs[SAME] = deployed(cluster, detail, SITE, *_SAME)
-        detail(" ".join(_SAME[:1]))
+    steps = Steps(6)
+    runs: dict[str, Runs] = {}
+    with steps.step("0.4.0") as detail:
+        runs[EARLIER] = deployed(cluster, detail, "lvs.ha_web.site", archive=_RELEASE)
     with steps.step("whole") as detail:
-        runs[WHOLE] = deployed(cluster, detail, SITE, rounds=0)
-        detail(f"{len(cluster.nodes)} nodes")
-    floors: dict[str, list[Run]] = {name: [] for name in FLOORS}
-    ways: dict[str, list[Run]] = {name: [] for name in WAYS}
-    with steps.step("floor, ways") as detail:
-        for turn in range(ROUNDS):
-            for number, (name, plays) in enumerate(FLOORS.items()):
-                detail(f"round {turn + 1} of {ROUNDS}: {name}")
-                floors[name].append(unchanged(cluster, written(number, plays)))
-            for name, settings in WAYS.items():
-                # Without Mitogen a run takes so long that its spread does not matter.
-                if name == LAB or turn == 0:
-                    detail(f"round {turn + 1} of {ROUNDS}: {name}")
-                    ways[name].append(unchanged(cluster, SITE, *(_ONE_WORD if settings else ()), **settings))
-        runs[WHOLE]["no change"] = ways[LAB]
-        detail(", ".join(WAYS))
+        runs[WHOLE] = deployed(cluster, detail, "lvs.ha_web.site")
+        detail("no pipelining, and Mitogen")
+        runs |= other_ways(cluster)
     with steps.step("failover") as detail:
         outages = {"lvs.ha_web": losses(cluster, detail)}
         detail("keepalived's own times are deployed")
         playbook.output(own.engine, own.inventory, SITE)
         outages["keepalived's own"] = losses(own, detail)
         detail("power losses of the master")
-    record = {
+    stated = versions(cluster)
+    with steps.step("peer") as detail:
+        runs[PEER] = peer(cluster, detail)
+    with steps.step("the same") as detail:
+        runs[SAME] = deployed(cluster, detail, "lvs.ha_web.site", *_SAME)
+    playbook.output(cluster.engine, cluster.inventory, _SHARED / "destroy.yml")
+    with steps.step("WordPress") as detail:
+        runs["WordPress on three web servers"] = wordpress(detail)
+    return {
         "date": datetime.now(timezone.utc).date().isoformat(),
-        "versions": versions(cluster),
+        "versions": stated,
         "runs": {name: {kind: list(map(asdict, some)) for kind, some in kinds.items()} for name, kinds in runs.items()},
-        "floors": {name: list(map(asdict, some)) for name, some in floors.items()},
-        "ways": {name: list(map(asdict, some)) for name, some in ways.items()},
         "bounds": {"lvs.ha_web": bounds(cluster), "keepalived's own": bounds(own)},
         "outages": outages,
     }
-    playbook.output(cluster.engine, cluster.inventory, _SHARED / "destroy.yml")
-    return record
 
 
 # Tables for people
 
 
-def _median(runs: Sequence[Mapping[str, Any]]) -> float:
-    return float(statistics.median(run["seconds"] for run in runs))
+def _median(runs: Sequence[Mapping[str, Any]], key: str) -> float:
+    return float(statistics.median(run[key] for run in runs))
 
 
-def _row(name: str, runs: Sequence[Mapping[str, Any]], base: float) -> tuple[str, ...]:
-    """Return seconds, tasks, and both for each node; and the ratio to the base, which has the name's first place."""
-    seconds, one = _median(runs), runs[-1]
-    return (
-        name,
-        f"{seconds:.1f}",
-        f"{seconds / base:.2f}",
-        f"{one['tasks']}",
-        f"{(one['done'] + one['skipped']) / one['nodes']:.0f}",
-        f"{one['done'] / one['nodes']:.0f}",
-        f"{one['changed']}",
-        f"{seconds / one['nodes']:.1f}",
-    )
-
-
-def _goal(seconds: float, most: float) -> str:
-    return f"{most:.1f} {'reached' if seconds <= most else 'missed'}"
-
-
-def _head(what: str, base: str) -> tuple[str, ...]:
-    return (what, "s, median", f"ratio to {base}", "tasks", "tasks a node", "of them done", "changes", "s a node")
+def _row(runs: Mapping[str, Any], name: str, kind: str) -> tuple[str, ...]:
+    """Return a run's figures, with their ratios to 0.4.0, or for four daemons to the peer."""
+    some, base = runs[name][kind], runs[PEER if name in (PEER, SAME) else EARLIER].get(kind)
+    cells = [f"{kind}: {name}"]
+    for key in ("seconds", "calls"):
+        cells += [f"{_median(some, key):.0f}", f"{_median(some, key) / _median(base, key):.2f}" if base else ""]
+    return (*cells, *(str(some[-1][key]) for key in ("tasks", "lines", "skipping")))
 
 
 def page(record: dict[str, Any]) -> str:
     """Return the figures as Markdown."""
-    runs, floors, ways = record["runs"], record["floors"], record["ways"]
+    runs = record["runs"]
     stated = ", ".join(f"{name} {number}" for name, number in record["versions"].items())
-    same = runs[SAME]
-    deployments = [
-        _row(f"{name}: {kind}", some, _median(same[kind]))
-        for name, kinds in runs.items()
-        for kind, some in kinds.items()
-    ]
-    still = _median(ways[LAB])
-    multiples = [
-        (name, f"{_median(some):.1f}", f"{still / _median(some):.1f}", _goal(still, _median(some) * GOAL))
-        for name, some in floors.items()
-    ]
+    rows = [_row(runs, name, kind) for kind in (FIRST, AGAIN, DEPLOY) for name in runs if kind in runs[name]]
     promised, lost = record["bounds"], record["outages"]
     faults = [
         (
@@ -375,10 +316,7 @@ def page(record: dict[str, Any]) -> str:
     return "\n\n".join(
         [
             f"Measured on {record['date']} with {stated}.",
-            table(_head("deployment", SAME), deployments),
-            f"A run of the whole cluster without a change, {still:.1f} s, as a multiple of a floor:",
-            table(("floor", "s, median", "multiple", f"goal, {GOAL} times, s"), multiples),
-            table(_head("no change, whole cluster", LAB), [_row(name, some, still) for name, some in ways.items()]),
+            table(("run", "s, median", "ratio", "calls", "ratio", "tasks", "lines", "of them skipping"), rows),
             "Seconds until a fault is over for clients, by configuration:",
             table(("fault", "bound", "outages", "bound with keepalived's own times", "outages"), faults),
         ]

@@ -98,24 +98,24 @@ def up(detail: Callable[[str], None]) -> Engine:
 
 
 def _give_images(engine: Engine, detail: Callable[[str], None]) -> None:
-    client = engine.client(timeout=600)
     for release, kind in image.ALL:
-        name = image.name(release, kind)
-        if client.images.list(name=name):
-            continue
-        if not shutil.which("mmdebstrap"):
-            detail(f"{name}: no mmdebstrap here, building from tests/lab/engine/Dockerfile")
-            image.build_from_registry(client, release, kind)
-            continue
-        archive = image.archive(release, kind, detail)
-        repository, tag = name.split(":")
-        detail(f"importing {name}")
-        client.api.import_image_from_file(
-            str(archive),
-            repository=repository,
-            tag=tag,
-            changes=['CMD ["/sbin/init"]', "STOPSIGNAL SIGRTMIN+3"],
-        )
+        give_image(engine, release, kind, detail)
+
+
+def give_image(engine: Engine, release: str, kind: str, detail: Callable[[str], None]) -> None:
+    """See that the engine has an image of nodes."""
+    client, name = engine.client(timeout=600), image.name(release, kind)
+    if client.images.list(name=name):
+        return
+    if not shutil.which("mmdebstrap"):
+        detail(f"{name}: no mmdebstrap here, building from tests/lab/engine/Dockerfile")
+        image.build_from_registry(client, release, kind)
+        return
+    archive = image.archive(release, kind, detail)
+    repository, tag = name.split(":")
+    detail(f"importing {name}")
+    changes = ['CMD ["/sbin/init"]', "STOPSIGNAL SIGRTMIN+3"]
+    client.api.import_image_from_file(str(archive), repository=repository, tag=tag, changes=changes)
 
 
 def _demand_ipvs(engine: Engine) -> None:

@@ -11,8 +11,8 @@ import pytest
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.declared.inventory import Inventory
 from lab.bench import site as bench_site
-from lab.bench.site import DEFAULTS, FLOORS, LAB, PEER, WAYS, Run
-from lab.settings import REPO
+from lab.bench.site import AGAIN, DEFAULTS, DEPLOY, EARLIER, FIRST, PEER, SAME, WHOLE, Run
+from lab.stock import Ran
 
 SAID = """
 PLAY [Web servers] *************************************************************
@@ -35,12 +35,12 @@ web2                       : ok=11   changed=0    unreachable=0    failed=0    s
 
 
 def test_run_is_read_from_what_ansible_says() -> None:
-    assert bench_site.reading(SAID, 1.234) == Run(seconds=1.23, tasks=2, nodes=2, done=23, skipped=7, changed=1)
+    assert bench_site.reading(Ran(0, SAID, 1.234, 7)) == Run(1.23, calls=7, tasks=2, lines=17, skipping=2, changed=1)
 
 
 def test_output_without_a_recap_is_no_run() -> None:
     with pytest.raises(bench_site.LabError, match="no recap"):
-        bench_site.reading("ERROR", 1.0)
+        bench_site.reading(Ran(0, "ERROR", 1.0, 0))
 
 
 def test_keepalived_has_its_own_times() -> None:
@@ -54,16 +54,9 @@ def test_keepalived_has_its_own_times() -> None:
     assert (service.ejection_refused_s, service.ejection_s) == (63.0, 73.0)
 
 
-def test_floor_looks_at_every_role_that_has_a_service() -> None:
-    without = {"packages", "validate", "eaccelerator", "ipvsadm", "application", "backup"}
-    # The cluster that is measured has no database, no replicated storage, no tasks and no ACME.
-    without |= {"mariadb", "garbd", "glusterfs", "scheduler", "acme"}
-    assert {role.name for role in (REPO / "roles").iterdir()} - without == set(bench_site.SERVICES)
-
-
-def test_page_holds_the_run_against_floor_and_peer() -> None:
+def test_page_holds_the_run_against_the_release_and_the_peer() -> None:
     def runs(seconds: float) -> list[dict[str, Any]]:
-        return [asdict(Run(seconds, tasks=300, nodes=6, done=600, skipped=300, changed=0))]
+        return [asdict(Run(seconds, calls=int(seconds) + 100, tasks=300, lines=600, skipping=30, changed=0))]
 
     both = {"lvs.ha_web": [0.2, 0.3], "keepalived's own": [3.1, 3.5]}
     promised = dict.fromkeys(("power loss of the master", "web server that refuses"), 1.0)
@@ -72,11 +65,12 @@ def test_page_holds_the_run_against_floor_and_peer() -> None:
             "date": "2026-01-01",
             "versions": {"kernel": "some"},
             "runs": {
-                name: {"first": runs(seconds), "no change": runs(seconds / 2)}
-                for name, seconds in ((PEER, 200.0), (bench_site.SAME, 100.0), (bench_site.WHOLE, 150.0))
+                **{
+                    name: {FIRST: runs(seconds), AGAIN: runs(seconds / 2)}
+                    for name, seconds in ((PEER, 200.0), (SAME, 100.0), (WHOLE, 150.0), (EARLIER, 600.0))
+                },
+                "blog": {DEPLOY: runs(50.0)},
             },
-            "floors": {name: runs(10.0) for name in FLOORS},
-            "ways": {name: runs(60.0 if name == LAB else 600.0) for name in WAYS},
             "bounds": dict.fromkeys(both, promised),
             "outages": both,
         }
@@ -86,8 +80,8 @@ def test_page_holds_the_run_against_floor_and_peer() -> None:
         for row in ([cell.strip() for cell in line.split("|")[1:-1]] for line in text.splitlines())
         if row
     }
-    assert cells[f"{PEER}: no change"][:2] == ["100.0", "2.00"]
-    assert cells["linear"] == ["600.0", "10.00", "300", "150", "100", "0", "100.0"]
-    assert [cells[name] for name in FLOORS] == [["10.0", "6.0", "15.0 missed"]] * len(FLOORS)
+    assert cells[f"no change: {SAME}"][:2] == ["50", "0.50"]
+    assert cells[f"first run: {WHOLE}"] == ["150", "0.25", "250", "0.36", "300", "600", "30"]
+    assert cells["deploy: blog"][:4] == ["50", "", "150", ""]
     assert cells["web server that refuses"] == ["1.00", "", "1.00", ""]
     assert cells["power loss of the master"] == ["1.00", "0.20 0.30", "1.00", "3.10 3.50"]
