@@ -47,7 +47,7 @@
   gather_facts: false
   tags: [always]
   tasks:
-    - name: Check that each virtual service has a server
+    - name: Wait until each virtual service has a server
       lvs.ha_web.serving:
         virtual_services: "{{ ha_web_topology.virtual_services }}"
       register: ha_web_served

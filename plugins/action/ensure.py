@@ -16,6 +16,7 @@ from typing import Any
 from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure, AnsibleError
 from ansible.module_utils.common.text.converters import to_bytes
 from ansible.plugins.action import ActionBase
+from ansible.utils.display import Display
 
 from ..plugin_utils._inventory import plain
 from ..plugin_utils._steps.apply import Applier, FailedError
@@ -82,6 +83,9 @@ class ActionModule(ActionBase):
         return self._module(changes=changes, contents=json.dumps([b64encode(one).decode() for one in contents]))
 
     def do(self, step: Step) -> dict[str, Any]:
+        if step.action == "apt" and not self._task.check_mode and not self._task.no_log:
+            # It can take minutes. Not on stdout, which a program may read.
+            Display().display(f"waiting: [{self._variables['inventory_hostname']}] to {step.title}", stderr=True)
         if step.action not in _ACTIONS:
             module = f"ansible.builtin.{step.action}"
             return dict(self._execute_module(module, dict(step.arguments), task_vars=self._variables))
