@@ -7,8 +7,15 @@
   gather_facts: false
   tags: &tags [scheduler, application, backup]
   tasks:
-    - name: Deploy or remove the scheduler
+    - name: Deploy the scheduler
       ansible.builtin.include_role:
         name: lvs.ha_web.scheduler
-        tasks_from: "{{ 'uninstall' if 'ha_web_former_scheduler' in group_names else 'main' }}"
         apply: {tags: *tags}
+      when: "'ha_web_with_scheduler' in group_names"
+
+    - name: Remove the scheduler
+      ansible.builtin.include_role:
+        name: lvs.ha_web.scheduler
+        tasks_from: uninstall
+        apply: {tags: *tags}
+      when: "'ha_web_former_scheduler' in group_names"

@@ -7,8 +7,15 @@
   gather_facts: false
   tags: &tags [backup]
   tasks:
-    - name: Deploy or remove backups
+    - name: Deploy backups
       ansible.builtin.include_role:
         name: lvs.ha_web.backup
-        tasks_from: "{{ 'uninstall' if 'ha_web_former_backup' in group_names else 'main' }}"
         apply: {tags: *tags}
+      when: "'ha_web_with_backup' in group_names"
+
+    - name: Remove backups
+      ansible.builtin.include_role:
+        name: lvs.ha_web.backup
+        tasks_from: uninstall
+        apply: {tags: *tags}
+      when: "'ha_web_former_backup' in group_names"
