@@ -8,8 +8,8 @@ from lab import playbook, stock
 from lab.cluster import Cluster
 from lab.settings import REPO
 
-# Without pipelining, where a module takes five. A file that travels alone takes eleven.
-MOST_CALLS_FOR_A_HOST = 300
+# A file that travels alone takes six, and a director has more than a hundred.
+MOST_CALLS_FOR_A_HOST = 130
 LOGIN = """
 - hosts: web1
   gather_facts: false
@@ -19,7 +19,8 @@ LOGIN = """
 
 
 def test_stock_ansible_deploys_the_cluster(cluster: Cluster) -> None:
-    with stock.controller(cluster) as controller:
+    # One host shows that modules arrive by SFTP too, which takes twice as long.
+    with stock.controller(cluster, pipelined=set(cluster.nodes) - {"web1"}) as controller:
         (login := controller.home / "login.yml").write_text(LOGIN)
         controller.run(login)
         ran = controller.run("lvs.ha_web.site")

@@ -12,7 +12,7 @@ import shutil
 import subprocess
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -52,7 +52,7 @@ class Ran(NamedTuple):
 class Controller:
     """A user's home with the collection in it, and an inventory that says how to log in to a cluster's nodes."""
 
-    def __init__(self, cluster: Cluster, archive: Path, home: Path, *, pipelining: bool) -> None:
+    def __init__(self, cluster: Cluster, archive: Path, home: Path, pipelined: Container[str]) -> None:
         self.cluster, self.home = cluster, home
         self.collection = galaxy.install(archive, home / ".ansible/collections")
         self._calls = home / "calls"
@@ -61,9 +61,9 @@ class Controller:
             counting = home / "bin" / name
             counting.write_text(f'#!/bin/sh\necho >>{self._calls}\nexec {shutil.which(name)} "$@"\n', encoding="utf-8")
             counting.chmod(0o755)
-        self._admit(pipelining)
+        self._admit(pipelined)
 
-    def _admit(self, pipelining: bool) -> None:
+    def _admit(self, pipelined: Container[str]) -> None:
         key, known_hosts, password = self.home / "key", self.home / "known_hosts", secrets.token_hex()
         subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key], check=True)
         script = _ADMIT.format(password=password, key=shlex.quote(key.with_suffix(".pub").read_text(encoding="utf-8")))
@@ -77,9 +77,11 @@ class Controller:
             "ansible_become": True,
             "ansible_become_password": password,
             "ansible_python_interpreter": "/usr/bin/python3",
-            "ansible_pipelining": pipelining,
         }
-        hosts = {node: {"ansible_host": line.split()[0]} for node, line in known.items()}
+        hosts = {
+            node: {"ansible_host": line.split()[0], "ansible_pipelining": node in pipelined}
+            for node, line in known.items()
+        }
         (self.home / "login.json").write_text(json.dumps({"all": {"hosts": hosts, "vars": login}}), encoding="utf-8")
 
     def attempt(self, playbook: Path | str, *arguments: str, **settings: str) -> Ran:
@@ -115,9 +117,13 @@ class Controller:
 
 
 @contextmanager
-def controller(cluster: Cluster, archive: Path | None = None, *, pipelining: bool = False) -> Iterator[Controller]:
-    """Yield a new one, with a release's archive or else with this tree. Nodes then admit no earlier one."""
+def controller(cluster: Cluster, archive: Path | None = None, pipelined: Container[str] = ()) -> Iterator[Controller]:
+    """Yield a new one, with a release's archive or else with this tree. Nodes then admit no earlier one.
+
+    Args:
+        pipelined: the nodes for which the inventory turns pipelining on.
+    """
     # Short: sockets of SSH lie in it.
     with TemporaryDirectory(prefix="ha-web-", dir="/tmp") as folder:
         home = Path(folder)
-        yield Controller(cluster, archive or galaxy.build(home), home, pipelining=pipelining)
+        yield Controller(cluster, archive or galaxy.build(home), home, pipelined)

@@ -139,7 +139,7 @@ def deployed(
         LabError: one of our playbooks changed something then.
     """
     anew(cluster, detail)
-    with stock.controller(cluster, archive, pipelining=True) as controller:
+    with stock.controller(cluster, archive, pipelined=cluster.nodes) as controller:
         detail(FIRST)
         runs = {FIRST: [reading(controller.run(book, *arguments, **(settings or {})))], AGAIN: []}
         serves(cluster)
@@ -175,7 +175,7 @@ def wordpress(detail: Detail) -> Runs:
     anew(cluster, detail)
     playbook.run(cluster.engine, inventory, SITE, detail)
     shutil.copy(applications.archive("wordpress", "trixie"), source)
-    with stock.controller(cluster, pipelining=True) as controller:
+    with stock.controller(cluster, pipelined=cluster.nodes) as controller:
         detail(DEPLOY)
         run = reading(controller.run("lvs.ha_web.deploy"))
     if not run.changed:
