@@ -3,8 +3,8 @@
 ---
 minor_changes:
   - >-
-    site - needs far fewer calls of SSH. A role's files travel together, short queries start no Python, and a node is not
-    asked about a tier that it never had.
+    site - needs far fewer calls of SSH. A role's files travel together, short queries start no Python, and a node is
+    not asked about a tier that it never had.
   - site - a host that does not answer is tried once, and a refusal is printed once.
   - >-
     packages role - hosts outside the Debian family are refused before anything is changed. Ubuntu and other
@@ -16,4 +16,4 @@ minor_changes:
     roles - when a role refuses its input, ``ansible_failed_result.msg`` only points to the error above. A ``rescue``
     finds the text in ``ansible_failed_result.invocation.reason``.
 bugfixes:
-  - nginx, php, monitor and exporter roles - they go by the versions of the host's packages, not by Debian's release number.
+  - nginx, php, monitor and exporter roles - they go by the versions of the host's packages, not by its release number.

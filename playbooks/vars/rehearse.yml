@@ -39,7 +39,8 @@ __rehearse_confirmed: "{{ rehearse_confirm | default(false) | bool }}"
 # Of a command with its task; what was asserted speaks for itself.
 __rehearse_failed: "{{ ansible_failed_task.name ~ ': ' ~ ansible_failed_result.msg ~ ' ' ~ ansible_failed_result.stderr
   if ansible_failed_result.stderr is defined
-  else ansible_failed_result.invocation.reason | default(ansible_failed_result.msg) | default(ansible_failed_task.name) }}"
+  else ansible_failed_result.invocation.reason | default(ansible_failed_result.msg)
+  | default(ansible_failed_task.name) }}"
 
 __rehearse_here: "{{ '.' | lvs.ha_web.controller_path }}"
 __rehearse_out: "{{ rehearse_out | default('ha-web-rehearsal', true) | lvs.ha_web.controller_path }}"

@@ -118,7 +118,7 @@ class Controller:
 
 @contextmanager
 def controller(cluster: Cluster, archive: Path | None = None, pipelined: Container[str] = ()) -> Iterator[Controller]:
-    """Yield a new one, with a release's archive or else with this tree. Nodes then admit no earlier one.
+    """Yield a new one, with a release's archive or else with this tree. Nodes run SSH while it lasts.
 
     Args:
         pipelined: the nodes for which the inventory turns pipelining on.
@@ -127,3 +127,5 @@ def controller(cluster: Cluster, archive: Path | None = None, pipelined: Contain
     with TemporaryDirectory(prefix="ha-web-", dir="/tmp") as folder:
         home = Path(folder)
         yield Controller(cluster, archive or galaxy.build(home), home, pipelined)
+        for node in cluster.nodes:
+            cluster.run(node, "systemctl stop ssh")
