@@ -51,6 +51,9 @@ def today() -> Plugins:
 def keys(described: dict[str, Any] | None, above: str) -> Iterator[str]:
     """The paths of all keys; of results also the words that their descriptions mark up."""
     for name, about in (described or {}).items():
+        # No task could give them.
+        if str(about.get("description")).startswith("For the action plugin alone"):
+            continue
         yield f"{above}.{name}"
         yield from keys(about.get("contains") or about.get("suboptions"), f"{above}.{name}")
         if above.startswith("result"):
