@@ -4,10 +4,13 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 from lab import playbook, stock
 from lab.cluster import Cluster
 from lab.settings import REPO
 
+SITE = REPO / "playbooks/site.yml"
 # A file that travels alone takes six, and a director has more than a hundred.
 MOST_CALLS_FOR_A_HOST = 130
 LOGIN = """
@@ -32,5 +35,13 @@ def test_stock_ansible_deploys_the_cluster(cluster: Cluster) -> None:
 
 
 def test_second_run_changes_nothing(cluster: Cluster) -> None:
-    said = playbook.output(cluster.engine, cluster.inventory, REPO / "playbooks/site.yml")
+    said = playbook.output(cluster.engine, cluster.inventory, SITE)
     assert not any(playbook.recap(said).values()), said
+
+
+def test_a_director_that_does_not_answer_is_tried_once(cluster: Cluster, tmp_path: Path) -> None:
+    (off := tmp_path / "off.yml").write_text("all: {hosts: {lvs2: {ansible_host: nowhere}}}")
+    said = playbook.refused(cluster.engine, cluster.inventory, SITE, f"--inventory={off}", "--limit=directors")
+    told = [line for line in said.splitlines() if "UNREACHABLE" in line or "ERROR" in line or "ignoring" in line]
+    assert told == ["fatal: [lvs2]: UNREACHABLE! => "], said
+    assert "NOT DONE: lvs2." in said

@@ -93,15 +93,18 @@
   gather_facts: false
   tags: [always]
   tasks:
-    - name: Claim the cluster
-      ansible.builtin.import_tasks: ../tasks/claim.yml
-
     # Each further attempt would wait for its timeout, and fail with a screen of its own.
     - name: Note the hosts that do not answer
       ansible.builtin.set_fact:
-        ha_web_unreachable: "{{ (asked | selectattr('ha_web_reached.unreachable', 'defined')
-          | map(attribute='inventory_hostname') + ha_web_claim.results | default([])
-          | selectattr('unreachable', 'defined') | map(attribute='item')) | unique }}"
-      vars:
-        asked: "{{ ansible_play_hosts_all | map('extract', hostvars) }}"
+        ha_web_unreachable: "{{ ansible_play_hosts_all | map('extract', hostvars)
+          | selectattr('ha_web_reached.unreachable', 'defined') | map(attribute='inventory_hostname') }}"
+      run_once: true
+
+    - name: Claim the cluster
+      ansible.builtin.import_tasks: ../tasks/claim.yml
+
+    - name: Note the directors outside the limit that do not answer
+      ansible.builtin.set_fact:
+        ha_web_unreachable: "{{ ha_web_unreachable + ha_web_claim.results | default([])
+          | selectattr('unreachable', 'defined') | map(attribute='item') }}"
       run_once: true

@@ -13,7 +13,7 @@
     - name: Claim the cluster for this run
       lvs.ha_web.claim:
       delegate_to: "{{ item }}"
-      loop: "{{ ha_web_claimed_on | default(directors) }}"
+      loop: "{{ ha_web_claimed_on | default(directors) | reject('in', ha_web_unreachable | default([])) }}"
       loop_control:
         break_when: ha_web_claim.holder | default({}) | length > 0
       register: ha_web_claim
