@@ -43,10 +43,10 @@ __mariadb_steps:
     - template:
         src: settings.cnf.j2
         dest: "{{ __mariadb_settings_file }}"
-        # It reads all options, and opens no data.
+        # It reads all options, and opens no data. Ansible would fill in a variable with a name before the shell does.
         validate: >-
-          sh -c 'cd "$(mktemp --directory)" && trap "rm --recursive $PWD" EXIT && mariadbd --defaults-file="$0"
-          --user=root --datadir="$PWD" --wsrep-on=OFF --help --verbose >/dev/null' %s
+          sh -c 'set -- "$(mktemp --directory)" && trap "rm --recursive $1" EXIT && cd "$1" && mariadbd
+          --defaults-file="$0" --user=root --datadir="$1" --wsrep-on=OFF --help --verbose >/dev/null' %s
       # Never reloaded: tasks/restart.yml restarts the members that have not read it.
       read_by: mariadb
   run:
