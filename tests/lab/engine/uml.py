@@ -10,7 +10,7 @@ from __future__ import annotations
 import json
 import shutil
 import subprocess
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
@@ -63,7 +63,8 @@ class Kernel(NamedTuple):
         return f"{self.version} of Debian {KERNEL_RELEASE}"
 
 
-def _run(*command: str | Path) -> None:
+def run(*command: str | Path) -> None:
+    """Run a step of a build; raise LabError with its words if it fails."""
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     if done.returncode:
         words = done.stderr.strip() or done.stdout.strip()
@@ -85,7 +86,7 @@ def kernel(detail: Detail) -> Kernel:
         uml = _kernel_in(part)
         shutil.move(part / "usr/bin/linux.uml", uml.binary)
         # It wants the C library of its own release, which lies beside it.
-        _run("patchelf", "--set-interpreter", libraries / "ld-linux-x86-64.so.2", "--set-rpath", libraries, uml.binary)
+        run("patchelf", "--set-interpreter", libraries / "ld-linux-x86-64.so.2", "--set-rpath", libraries, uml.binary)
         detail("building nftables for the kernel")
         with TemporaryDirectory(dir=memory.folder()) as work:
             nftables.rebuild(uml.modules, KERNEL_RELEASE, Path(work))
@@ -177,17 +178,27 @@ exec chroot . sh -euc '
 """
 
 
-def _fill_guest(root: Path, uml: Kernel) -> None:
-    for name, text in _GUEST_FILES.items():
+def write_files(root: Path, files: Mapping[str, str]) -> None:
+    """Write texts into a system, in place of what is there."""
+    for name, text in files.items():
         path = root / name
         path.unlink(missing_ok=True)
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(text, encoding="utf-8")
-    modules = root / "usr/lib/modules" / uml.version
-    shutil.copytree(uml.modules, modules, symlinks=True)
-    _run("chroot", root, "depmod", uml.version)
-    _run("chroot", root, "systemctl", "--quiet", "enable", "systemd-networkd", "docker.service")
-    _run("chroot", root, "systemctl", "--quiet", "mask", *_GUEST_MASKED)
+
+
+def unpack(system: Path, root: Path, uml: Kernel) -> None:
+    """Unpack the tar archive of a system into a new folder, and give it the kernel's modules."""
+    root.mkdir()
+    run("tar", "--extract", f"--file={system}", f"--directory={root}", "--numeric-owner", "--xattrs")
+    shutil.copytree(uml.modules, root / "usr/lib/modules" / uml.version, symlinks=True)
+    run("chroot", root, "depmod", uml.version)
+
+
+def _fill_guest(root: Path) -> None:
+    write_files(root, _GUEST_FILES)
+    run("chroot", root, "systemctl", "--quiet", "enable", "systemd-networkd", "docker.service")
+    run("chroot", root, "systemctl", "--quiet", "mask", *_GUEST_MASKED)
 
 
 def boot_command(uml: Kernel, disk: str, memory_mib: int, *more: str) -> list[str]:
@@ -244,13 +255,12 @@ def disk(uml: Kernel, system: Path, images: dict[str, Path], detail: Detail) -> 
         with TemporaryDirectory(dir=memory.folder()) as folder:
             detail("writing the engine's disk")
             root = Path(folder, "root")
-            root.mkdir()
-            _run("tar", "--extract", f"--file={system}", f"--directory={root}", "--numeric-owner", "--xattrs")
-            _fill_guest(root, uml)
+            unpack(system, root, uml)
+            _fill_guest(root)
             detail(f"importing {len(images)} node image{'s' * (len(images) > 1)} in the engine")
             for name, archive in images.items():
-                _run(*_ON_THIS_KERNEL, _IMPORT, root, archive, name)
+                run(*_ON_THIS_KERNEL, _IMPORT, root, archive, name)
             options = ("-q", "-t", "ext4", "-O", "^has_journal", "-m", "0")
-            _run("mke2fs", *options, "-d", root, part, f"{GUEST_DISK_GIB}G")
+            run("mke2fs", *options, "-d", root, part, f"{GUEST_DISK_GIB}G")
 
     return cache.get(CACHE, "disk", recipe, build)
