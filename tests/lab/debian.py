@@ -88,6 +88,7 @@ def bootstrap(
     form: str = "directory",
     hooks: Iterable[str] = (),
     options: Iterable[str] = (),
+    disposable: bool = True,
 ) -> None:
     """Make a Debian system of ``packages`` at ``target``.
 
@@ -96,13 +97,14 @@ def bootstrap(
         form: ``directory`` or ``tar``.
         hooks: shell commands run with the system's root as ``$1``.
         options: more of mmdebstrap's own.
+        disposable: without documentation, and with a dpkg that does not wait for the disk.
 
     Raises:
         LabError: with the last lines of mmdebstrap's own words.
     """
     check_mirror(release)
     command = ["mmdebstrap", f"--variant={variant}", f"--format={form}"]
-    command += [*_DISPOSABLE, *_machine_options(), *options]
+    command += [*(_DISPOSABLE if disposable else ()), *_machine_options(), *options]
     command += [f"--include={','.join(packages)}"]
     command += [f"--customize-hook={hook}" for hook in hooks]
     command += [release, str(target), *sources(release)]
@@ -121,3 +123,9 @@ def bootstrap(
             f"mmdebstrap could not make a {release} system at {target}:\n  {tail}\n"
             f"If the mirror has no current {release}, name another with HA_WEB_MIRROR=http://HOST/debian"
         )
+
+
+def unpacked(root: Path, program: str) -> list[str]:
+    """Return the words that run a program of a system that is only unpacked, with that system's libraries."""
+    libraries = root / "usr/lib/x86_64-linux-gnu"
+    return [str(libraries / "ld-linux-x86-64.so.2"), "--library-path", str(libraries), str(root / program)]

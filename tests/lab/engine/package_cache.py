@@ -26,7 +26,6 @@ def start(processes: Processes, folder: Path, port: int, netns: str, address: st
         debian.bootstrap(GUEST_RELEASE, ["apt-cacher-ng"], part, variant="extract")
 
     root = cache.get(CACHE, "aptcache", cache.key("aptcache 1", GUEST_RELEASE), build)
-    libraries = root / "usr/lib/x86_64-linux-gnu"
     store = CACHE / "apt-archive"
     store.mkdir(exist_ok=True)
     options = {
@@ -44,10 +43,7 @@ def start(processes: Processes, folder: Path, port: int, netns: str, address: st
     processes.start(
         "apt-cache",
         [
-            str(libraries / "ld-linux-x86-64.so.2"),
-            "--library-path",
-            str(libraries),
-            str(root / "usr/sbin/apt-cacher-ng"),
+            *debian.unpacked(root, "usr/sbin/apt-cacher-ng"),
             *(f"{name}={value}" for name, value in options.items()),
         ],
         folder / "apt-cache.log",

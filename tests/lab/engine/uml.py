@@ -63,12 +63,13 @@ class Kernel(NamedTuple):
         return f"{self.version} of Debian {KERNEL_RELEASE}"
 
 
-def run(*command: str | Path) -> None:
-    """Run a step of a build; raise LabError with its words if it fails."""
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
+def run(*command: str | Path) -> str:
+    """Run a step of a build and return its output; raise LabError with its words if it fails."""
+    done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
     if done.returncode:
         words = done.stderr.strip() or done.stdout.strip()
         raise LabError(f"{' '.join(map(str, command[:4]))} ...: exit {done.returncode}: {words}")
+    return done.stdout
 
 
 def _kernel_in(folder: Path) -> Kernel:

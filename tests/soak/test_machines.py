@@ -1,0 +1,267 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Three stock Debian servers with a kernel each: deployed, booted, deployed again, rebooted, crashed and uninstalled.
+
+The tests follow each other. All but the deployment is under Debian's own kernel, with AppArmor.
+"""
+
+from __future__ import annotations
+
+import json
+import shlex
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+
+import pytest
+from lab import playbook
+from lab.engine import namespace
+from lab.machines.cluster import BOOT_S, LOGS, Machines
+from lab.machines.machine import GATEWAY, NETNS
+from lab.report import LabError, wait_for
+from lab.settings import APT_PROXY_PORT, REPO
+
+VIP, DATABASE_VIP = "10.86.0.100", "10.86.0.110"
+MONITOR = (f"https://{VIP}:9443/api/state", "--insecure", "--user", "olga:of the lab's machines")
+PROBE = REPO / "plugins/module_utils/_probe.py"
+SNAPSHOT = shlex.join(["python3", "-c", (REPO / "molecule/roles/files/snapshot.py").read_text(encoding="utf-8")])
+# Ours, and those of Debian that the roles configure.
+UNITS = "'ha-web*' 'prometheus*' 'php*-fpm.service' keepalived.service nginx.service apache2.service mariadb.service"
+UNITS += " glusterd.service"
+DENIALS = """journalctl --quiet --output=cat _TRANSPORT=kernel + _TRANSPORT=audit | grep 'apparmor="DENIED"' || true"""
+
+
+@contextmanager
+def timed(step: str) -> Iterator[None]:
+    began = time.monotonic()
+    yield
+    print(f"{step}: {time.monotonic() - began:.0f} s")
+
+
+@pytest.fixture(scope="module")
+def bare() -> Iterator[Machines]:
+    made = Machines(REPO / "tests/soak/machines/hosts.yml")
+    with made.installed():
+        made.boot_user_mode()
+        yield made
+
+
+@pytest.fixture(scope="module")
+def found(bare: Machines) -> dict[str, set[str]]:
+    """What each host has before the deployment."""
+    return bare.each(lambda name: set(bare.run(name, SNAPSHOT).splitlines()))
+
+
+@pytest.fixture(scope="module")
+def notes() -> list[str]:
+    """Those that the site has confirmed."""
+    return []
+
+
+@pytest.fixture(scope="module")
+def machines(bare: Machines, found: dict[str, set[str]], notes: list[str]) -> Machines:
+    with timed("deployment"):
+        bare.playbook("site", log="deployment")
+    post(bare, notes, "deployed")
+    bare.each(bare.shut_down)
+    with timed("boot"):
+        bare.boot()
+    return bare
+
+
+@pytest.fixture(autouse=True)
+def journals(machines: Machines) -> Iterator[None]:
+    yield
+    for name, text in machines.each(lambda name: machines.run(name, "journalctl --output=short-iso")).items():
+        (LOGS / f"{name}.journal.log").write_text(text, encoding="utf-8")
+
+
+def get(machines: Machines, url: str, *options: str) -> Any:
+    """Return the JSON at a URL; nothing if the request fails."""
+    done = machines.outside("curl", "--silent", "--fail", "--noproxy", "*", "--max-time", "60", *options, url)
+    return {} if done.returncode else json.loads(done.stdout)
+
+
+def post(machines: Machines, notes: list[str], note: str) -> None:
+    def kept() -> bool:
+        page = get(machines, f"http://{VIP}/", "--data", f"note={note}")
+        return bool(page) and note in page["rows"] and note in page["files"]
+
+    wait_for(f"the site to keep the note {note}", kept, BOOT_S, every=2)
+    notes.append(note)
+
+
+def holders(machines: Machines, vip: str) -> list[str]:
+    said = machines.each(lambda name: machines.run(name, "ip -oneline address show dev ens3"))
+    return [name for name, addresses in said.items() if f" {vip}/" in addresses]
+
+
+def units(machines: Machines, name: str) -> list[dict[str, str]]:
+    """Return the properties of each unit of ours that systemd has loaded."""
+    said = machines.run(name, f"systemctl show --all {UNITS}")
+    return [dict(line.partition("=")[::2] for line in one.splitlines()) for one in said.split("\n\n")]
+
+
+def assert_whole(machines: Machines, notes: list[str]) -> None:
+    """Each server answers at the VIP with all notes, the monitor finds nothing, and all units are up."""
+    pages: dict[str, Any] = {}
+    state: dict[str, Any] = {}
+
+    def all_answer() -> bool:
+        if page := get(machines, f"http://{VIP}/"):
+            pages[page.pop("server")] = page
+        return set(pages) == set(machines.all)
+
+    def calm() -> bool:
+        state.update(get(machines, *MONITOR))
+        return state.get("findings") == []
+
+    wait_for("an answer of each server", all_answer, BOOT_S, every=1)
+    assert pages == dict.fromkeys(machines.all, {"rows": sorted(notes), "files": sorted(notes)})
+    try:
+        wait_for("a monitor that finds nothing", calm, BOOT_S / 2, every=5)
+    except LabError as error:
+        pytest.fail(f"{error}: {state.get('findings')}")
+    assert [len(holders(machines, vip)) for vip in (VIP, DATABASE_VIP)] == [1, 1]
+    for name in machines.all:
+        assert not machines.run(name, "systemctl --failed --plain --no-legend"), name
+        wanted = [one for one in units(machines, name) if one["UnitFileState"] == "enabled"]
+        assert {"keepalived.service", "ha-web-monitor.service"} <= {one["Id"] for one in wanted}
+        down = [one["Id"] for one in wanted if one["ActiveState"] != "active" and one.get("Type") != "oneshot"]
+        assert not down, name
+        assert not machines.run(name, "journalctl --boot --quiet _PID=1 | grep 'ordering cycle' || true"), name
+
+
+def test_boot_brings_all_up(machines: Machines, notes: list[str]) -> None:
+    for name, machine in machines.all.items():
+        kernel = machines.run(name, "uname --kernel-release")
+        print(f"{name}: debian {machine.release}, linux {kernel}, {machines.run(name, 'systemd-analyze time')}")
+        assert machines.run(name, f"dpkg-query --search /boot/vmlinuz-{kernel}").startswith("linux-image-")
+    with timed("until all is whole"):
+        assert_whole(machines, notes)
+    booted = int(machines.run("host1", "date +%s"))
+    tick = "cat /srv/applications/notes/current/uploads/tick || echo 0"
+    wait_for("a scheduled task", lambda: int(machines.run("host1", tick) or 0) >= booted, BOOT_S / 2, every=10)
+
+
+def test_the_kernel_enforces_the_sandboxes(machines: Machines) -> None:
+    for name in machines.all:
+        running = [one for one in units(machines, name) if one["SubState"] == "running" and one.get("Type")]
+        filtered = {one["Id"]: one["MainPID"] for one in running if one["SystemCallFilter"] not in ("", "~")}
+        read_only = {one["Id"]: one["MainPID"] for one in running if one["ProtectSystem"] == "strict"}
+        expected = {"ha-web-monitor.service", "ha-web-monitor-front.service", "ha-web-ipvs-reader.service"}
+        assert expected <= set(filtered) & set(read_only)
+        for unit, pid in filtered.items():
+            assert machines.run(name, f"grep ^Seccomp: /proc/{pid}/status").split()[1] == "2", (name, unit)
+        for unit, pid in read_only.items():
+            refusal = machines.run(name, f"touch /proc/{pid}/root/var/lib/written 2>&1 || true")
+            assert "Read-only file system" in refusal, (name, unit)
+        print(f"{name}: system calls filtered for {', '.join(filtered)}; read-only for {', '.join(read_only)}")
+        killed = "journalctl --quiet _PID=1 | grep --extended-regexp 'status=(31/SYS|2[0-4][0-9]/[A-Z])' || true"
+        assert not machines.run(name, killed), name
+
+
+def connects(machines: Machines, name: str, address: str, port: int, *, unit: str = "", source: str = "") -> bool:
+    """Tell whether a host gets a connection, from among the processes of a unit or from one of its addresses."""
+    join = f"echo $$ >/sys/fs/cgroup/system.slice/{unit}/cgroup.procs" if unit else "true"
+    connect = f"import socket; socket.create_connection(({address!r}, {port}), 10, ({source!r}, 0)); print('connected')"
+    said = machines.run(name, f"{join} && {{ python3 -c {shlex.quote(connect)} 2>&1 || true; }}")
+    assert said.endswith(("connected", "timed out")), said
+    return said == "connected"
+
+
+def test_the_monitor_reaches_the_nodes_alone(machines: Machines) -> None:
+    for name in machines.all:
+        assert connects(machines, name, GATEWAY, APT_PROXY_PORT)
+        assert not connects(machines, name, GATEWAY, APT_PROXY_PORT, unit="ha-web-monitor.service")
+        assert connects(machines, name, machines.all["host3"].address, 22, unit="ha-web-monitor.service")
+
+
+def test_only_servers_can_announce_a_shutdown(machines: Machines) -> None:
+    for name, machine in machines.all.items():
+        listen = machines.run(name, "systemctl show --value --property=Listen ha-web-drain.socket")
+        port = int(listen.split()[0].rpartition(":")[2])
+        # The firewall lets both pass: they come by the loopback.
+        assert connects(machines, name, machine.address, port, source=machine.address)
+        assert not connects(machines, name, machine.address, port, source="127.0.0.1")
+
+
+def test_a_second_run_changes_nothing(machines: Machines) -> None:
+    with timed("second run"):
+        changed = playbook.recap(machines.playbook("site", log="second-run"))
+    assert set(machines.all) <= set(changed)
+    assert not any(changed.values())
+
+
+@contextmanager
+def visitors(samples: Path) -> Iterator[None]:
+    """Ask the VIP for a page twice a second, and give each request 30 s."""
+    probe = [sys.executable, "-I", str(PROBE), VIP, "80", "/static.html", "2", str(3 * BOOT_S), "30"]
+    with open(samples, "wb") as output, subprocess.Popen([*namespace.inside(NETNS), *probe], stdout=output) as process:
+        try:
+            wait_for("the first visitors", lambda: samples.read_bytes().count(b"\n") > 5, 60)
+            yield
+        finally:
+            process.terminate()
+
+
+def test_a_reboot_costs_no_request(machines: Machines, notes: list[str]) -> None:
+    samples, before = LOGS / "reboot.jsonl", machines.boot_id("host2")
+    with timed("reboot, until all is whole"), visitors(samples):
+        machines.run("host2", "systemd-run --on-active=1 --timer-property=AccuracySec=1s systemctl reboot")
+        machines.wait_for_boot("host2", after=before)
+        post(machines, notes, "rebooted")
+        assert_whole(machines, notes)
+    requests = [one for one in map(json.loads, samples.read_text(encoding="utf-8").splitlines()) if "error" in one]
+    print(f"{len(requests)} requests, the slowest took {max(one['took'] for one in requests):.1f} s")
+    assert not [one for one in requests if one["error"]]
+    assert not machines.run("host2", "journalctl --boot=-1 --quiet _PID=1 | grep 'timed out' || true")
+
+
+def test_the_holder_of_the_vip_crashes(machines: Machines, notes: list[str]) -> None:
+    (holder,) = holders(machines, VIP)
+    before = machines.boot_id(holder)
+    post(machines, notes, "before-the-crash")
+    with timed("rehearsal"):
+        machines.playbook("rehearse_failover", "--extra-vars=rehearse_kill=host", "--extra-vars=rehearse_confirm=true")
+    (file,) = (LOGS / "ha-web-rehearsal").glob("*.json")
+    report = json.loads(file.read_text(encoding="utf-8"))
+    print(f"outage {report['outage_s']} s, bound {report['bound_s']} s; {report['failed']} of {report['requests']} failed")
+    assert (report["verdict"], report["node"], report["holder_after"]) == ("held", holder, holder)
+    assert "sysrq" in report["what"]
+    assert "moved" in {one["event"] for one in report["events"]}
+    machines.wait_for_boot(holder, after=before)
+    # No shutdown has left the file system in order.
+    assert "recovering journal" in machines.run(holder, "cat /run/initramfs/fsck.log")
+    post(machines, notes, "crashed")
+    assert_whole(machines, notes)
+
+
+def of_kinds(snapshot: set[str], *kinds: str) -> set[str]:
+    return {line for line in snapshot if line.partition(":")[0] in kinds}
+
+
+def test_uninstall_leaves_the_servers_as_they_were(machines: Machines, found: dict[str, set[str]]) -> None:
+    with timed("uninstall"):
+        machines.playbook("uninstall", "--extra-vars=uninstall_confirm=true")
+    left = machines.each(lambda name: set(machines.run(name, SNAPSHOT).splitlines()))
+    assert not get(machines, f"http://{VIP}/")
+    kinds = ("package", "file", "ipvs", "nft", "listens")
+    differences = {name: sorted(of_kinds(left[name] ^ found[name], *kinds)) for name in machines.all}
+    assert differences == {name: [] for name in machines.all}
+    for name in machines.all:
+        assert not [line for line in left[name] if VIP in line or DATABASE_VIP in line]
+        assert not machines.run(name, "systemctl --failed --plain --no-legend"), name
+
+
+def test_apparmor_has_denied_nothing(machines: Machines) -> None:
+    for name in machines.all:
+        assert int(machines.run(name, "aa-status --enforced")) > 0
+        assert not machines.run(name, DENIALS), name
+        # A denial would have shown.
+        machines.run(name, "! aa-exec --profile=nvidia_modprobe cat /etc/hostname")
+        wait_for("a denial in the journal", lambda name=name: machines.run(name, DENIALS), 60)
