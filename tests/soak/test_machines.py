@@ -246,6 +246,7 @@ def of_kinds(snapshot: set[str], *kinds: str) -> set[str]:
 
 
 def test_uninstall_leaves_the_servers_as_they_were(machines: Machines, found: dict[str, set[str]]) -> None:
+    machines.spare_triggers()
     with timed("uninstall"):
         machines.playbook("uninstall", "--extra-vars=uninstall_confirm=true")
     left = machines.each(lambda name: set(machines.run(name, SNAPSHOT).splitlines()))

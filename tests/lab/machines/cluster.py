@@ -45,6 +45,13 @@ _ANSIBLE = {
     "ANSIBLE_SSH_COMMON_ARGS": shlex.join(_SSH),
     "ANSIBLE_TIMEOUT": str(_ANSWER_S),
 }
+_NO_TRIGGERS = "mount --bind /bin/true /usr/sbin/update-initramfs && mount --bind /bin/true /usr/bin/mandb"
+# Until the next boot. systemd runs them whenever it reads its units again, and a process is dear under User-Mode Linux.
+_NO_GENERATORS = """\
+mkdir --parents /run/systemd/system-generators && cd /usr/lib/systemd/system-generators &&
+for one in *; do
+    case $one in *-fstab-* | *-sysv-*) ;; *) ln --symbolic /dev/null /run/systemd/system-generators/$one ;; esac
+done"""
 _PROGRAMS = Path(sys.executable).parent
 
 
@@ -112,6 +119,12 @@ class Machines:
         for machine, core in zip(self.all.values(), cycle(preflight.cores())):
             self._start(machine, kernels.user_mode(machine, kernel, core), "user-mode")
         self.each(self.wait_for_boot)
+        self.each(lambda name: self.run(name, _NO_GENERATORS))
+        self.spare_triggers()
+
+    def spare_triggers(self) -> None:
+        """Until the next boot, let packages rebuild neither the initramfs nor the index of manuals: ten minutes each."""
+        self.each(lambda name: self.run(name, _NO_TRIGGERS))
 
     def boot(self) -> None:
         """Boot all at once, each under the kernel that is on its disk."""
