@@ -26,7 +26,8 @@ from lab.report import LabError, wait_for
 from lab.settings import APT_PROXY_PORT, REPO
 
 VIP, DATABASE_VIP = "10.86.0.100", "10.86.0.110"
-MONITOR = (f"https://{VIP}:9443/api/state", "--insecure", "--user", "olga:of the lab's machines")
+MONITOR = "host2"
+LOGIN = ("--insecure", "--user", "olga:of the lab's machines")
 PROBE = REPO / "plugins/module_utils/_probe.py"
 SNAPSHOT = shlex.join(["python3", "-c", (REPO / "molecule/roles/files/snapshot.py").read_text(encoding="utf-8")])
 # Ours, and those of Debian that the roles configure.
@@ -109,7 +110,7 @@ def units(machines: Machines, name: str) -> list[dict[str, str]]:
 def assert_whole(machines: Machines, notes: list[str]) -> None:
     """Each server answers at the VIP with all notes, the monitor finds nothing, and all units are up."""
     pages: dict[str, Any] = {}
-    state: dict[str, Any] = {}
+    findings: list[str] = []
 
     def all_answer() -> bool:
         if page := get(machines, f"http://{VIP}/"):
@@ -117,20 +118,21 @@ def assert_whole(machines: Machines, notes: list[str]) -> None:
         return set(pages) == set(machines.all)
 
     def calm() -> bool:
-        state.update(get(machines, *MONITOR))
-        return state.get("findings") == []
+        said = machines.run(MONITOR, "wget --quiet --output-document=- http://127.0.0.1:9443/findings || echo silent")
+        findings[:] = [line for line in said.splitlines() if line.startswith(("ha_web_finding{", "silent"))]
+        return not findings
 
     wait_for("an answer of each server", all_answer, BOOT_S, every=1)
     assert pages == dict.fromkeys(machines.all, {"rows": sorted(notes), "files": sorted(notes)})
     try:
         wait_for("a monitor that finds nothing", calm, BOOT_S / 2, every=5)
     except LabError as error:
-        pytest.fail(f"{error}: {state.get('findings')}")
+        pytest.fail(f"{error}: {findings}")
     assert [len(holders(machines, vip)) for vip in (VIP, DATABASE_VIP)] == [1, 1]
     for name in machines.all:
         assert not machines.run(name, "systemctl --failed --plain --no-legend"), name
         wanted = [one for one in units(machines, name) if one["UnitFileState"] == "enabled"]
-        assert {"keepalived.service", "ha-web-monitor.service"} <= {one["Id"] for one in wanted}
+        assert {"keepalived.service", "ha-web-firewall.service"} <= {one["Id"] for one in wanted}
         down = [one["Id"] for one in wanted if one["ActiveState"] != "active" and one.get("Type") != "oneshot"]
         assert not down, name
         assert not machines.run(name, "journalctl --boot --quiet _PID=1 | grep 'ordering cycle' || true"), name
@@ -153,7 +155,9 @@ def test_the_kernel_enforces_the_sandboxes(machines: Machines) -> None:
         running = [one for one in units(machines, name) if one["SubState"] == "running" and one.get("Type")]
         filtered = {one["Id"]: one["MainPID"] for one in running if one["SystemCallFilter"] not in ("", "~")}
         read_only = {one["Id"]: one["MainPID"] for one in running if one["ProtectSystem"] == "strict"}
-        expected = {"ha-web-monitor.service", "ha-web-monitor-front.service", "ha-web-ipvs-reader.service"}
+        expected = {"ha-web-ipvs-reader.service", "ha-web-notify.service"}
+        if name == MONITOR:
+            expected |= {"ha-web-monitor.service", "ha-web-monitor-front.service", "prometheus.service"}
         assert expected <= set(filtered) & set(read_only)
         for unit, pid in filtered.items():
             assert machines.run(name, f"grep ^Seccomp: /proc/{pid}/status").split()[1] == "2", (name, unit)
@@ -175,10 +179,10 @@ def connects(machines: Machines, name: str, address: str, port: int, *, unit: st
 
 
 def test_the_monitor_reaches_the_nodes_alone(machines: Machines) -> None:
-    for name in machines.all:
-        assert connects(machines, name, GATEWAY, APT_PROXY_PORT)
-        assert not connects(machines, name, GATEWAY, APT_PROXY_PORT, unit="ha-web-monitor.service")
-        assert connects(machines, name, machines.all["host3"].address, 22, unit="ha-web-monitor.service")
+    assert get(machines, f"https://{machines.all[MONITOR].address}:9443/api/token", *LOGIN)["token"]
+    assert connects(machines, MONITOR, GATEWAY, APT_PROXY_PORT)
+    assert not connects(machines, MONITOR, GATEWAY, APT_PROXY_PORT, unit="ha-web-monitor.service")
+    assert connects(machines, MONITOR, machines.all["host3"].address, 22, unit="ha-web-monitor.service")
 
 
 def test_only_servers_can_announce_a_shutdown(machines: Machines) -> None:

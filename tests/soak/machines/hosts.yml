@@ -14,6 +14,8 @@ all:
     web: {hosts: *three}
     database: {hosts: *three}
     replicated_storage: {hosts: *three}
+    # Three would take all of the processor.
+    monitor: {hosts: {host2: {}}}
     outside:
       hosts:
         controller:
