@@ -2,7 +2,8 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 """Three stock Debian servers with a kernel each: deployed, booted, deployed again, rebooted, crashed and uninstalled.
 
-The tests follow each other. All but the deployment is under Debian's own kernel, with AppArmor.
+The tests follow each other. After the deployment one host of each release in turn runs Debian's own kernel, with
+AppArmor: first the monitor's, then the holder of the VIP.
 """
 
 from __future__ import annotations
@@ -13,7 +14,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
@@ -26,7 +27,7 @@ from lab.report import LabError, wait_for
 from lab.settings import APT_PROXY_PORT, REPO
 
 VIP, DATABASE_VIP = "10.86.0.100", "10.86.0.110"
-MONITOR = "host2"
+HOLDER, MONITOR = "host1", "host2"
 LOGIN = ("--insecure", "--user", "olga:of the lab's machines")
 PROBE = REPO / "plugins/module_utils/_probe.py"
 SNAPSHOT = shlex.join(["python3", "-c", (REPO / "molecule/roles/files/snapshot.py").read_text(encoding="utf-8")])
@@ -47,7 +48,8 @@ def timed(step: str) -> Iterator[None]:
 def bare() -> Iterator[Machines]:
     made = Machines(REPO / "tests/soak/machines/hosts.yml")
     with made.installed():
-        made.boot_user_mode()
+        made.boot(*made.all)
+        made.spare_triggers()
         yield made
 
 
@@ -64,21 +66,17 @@ def notes() -> list[str]:
 
 
 @pytest.fixture(scope="module")
-def machines(bare: Machines, found: dict[str, set[str]], notes: list[str]) -> Machines:
+def machines(bare: Machines, found: dict[str, set[str]], notes: list[str]) -> Iterator[Machines]:
     with timed("deployment"):
         bare.playbook("site", log="deployment")
     post(bare, notes, "deployed")
     bare.each(bare.shut_down)
     with timed("boot"):
-        bare.boot()
-    return bare
-
-
-@pytest.fixture(autouse=True)
-def journals(machines: Machines) -> Iterator[None]:
-    yield
-    for name, text in machines.each(lambda name: machines.run(name, "journalctl --output=short-iso")).items():
-        (LOGS / f"{name}.journal.log").write_text(text, encoding="utf-8")
+        bare.boot(*bare.all, own_kernel=MONITOR)
+    yield bare
+    for name in bare.all:
+        with suppress(LabError):  # it may be what has failed
+            (LOGS / f"{name}.journal.log").write_text(bare.run(name, "journalctl"), encoding="utf-8")
 
 
 def get(machines: Machines, url: str, *options: str) -> Any:
@@ -123,7 +121,7 @@ def assert_whole(machines: Machines, notes: list[str]) -> None:
         return not findings
 
     wait_for("an answer of each server", all_answer, BOOT_S, every=1)
-    assert pages == dict.fromkeys(machines.all, {"rows": sorted(notes), "files": sorted(notes)})
+    assert list(pages.values()) == [{"rows": sorted(notes), "files": sorted(notes)}] * len(pages)
     try:
         wait_for("a monitor that finds nothing", calm, BOOT_S / 2, every=5)
     except LabError as error:
@@ -138,35 +136,38 @@ def assert_whole(machines: Machines, notes: list[str]) -> None:
         assert not machines.run(name, "journalctl --boot --quiet _PID=1 | grep 'ordering cycle' || true"), name
 
 
-def test_boot_brings_all_up(machines: Machines, notes: list[str]) -> None:
-    for name, machine in machines.all.items():
-        kernel = machines.run(name, "uname --kernel-release")
-        print(f"{name}: debian {machine.release}, linux {kernel}, {machines.run(name, 'systemd-analyze time')}")
-        assert machines.run(name, f"dpkg-query --search /boot/vmlinuz-{kernel}").startswith("linux-image-")
-    with timed("until all is whole"):
-        assert_whole(machines, notes)
-    booted = int(machines.run("host1", "date +%s"))
-    tick = "cat /srv/applications/notes/current/uploads/tick || echo 0"
-    wait_for("a scheduled task", lambda: int(machines.run("host1", tick) or 0) >= booted, BOOT_S / 2, every=10)
+def assert_own_kernel(machines: Machines, name: str) -> None:
+    kernel = machines.run(name, "uname --kernel-release")
+    print(f"{name}: debian {machines.all[name].release}, linux {kernel}")
+    machines.run(name, f"test -e /boot/vmlinuz-{kernel} && aa-enabled")
 
 
-def test_the_kernel_enforces_the_sandboxes(machines: Machines) -> None:
-    for name in machines.all:
-        running = [one for one in units(machines, name) if one["SubState"] == "running" and one.get("Type")]
-        filtered = {one["Id"]: one["MainPID"] for one in running if one["SystemCallFilter"] not in ("", "~")}
-        read_only = {one["Id"]: one["MainPID"] for one in running if one["ProtectSystem"] == "strict"}
-        expected = {"ha-web-ipvs-reader.service", "ha-web-notify.service"}
-        if name == MONITOR:
-            expected |= {"ha-web-monitor.service", "ha-web-monitor-front.service", "prometheus.service"}
-        assert expected <= set(filtered) & set(read_only)
-        for unit, pid in filtered.items():
-            assert machines.run(name, f"grep ^Seccomp: /proc/{pid}/status").split()[1] == "2", (name, unit)
-        for unit, pid in read_only.items():
-            refusal = machines.run(name, f"touch /proc/{pid}/root/var/lib/written 2>&1 || true")
-            assert "Read-only file system" in refusal, (name, unit)
-        print(f"{name}: system calls filtered for {', '.join(filtered)}; read-only for {', '.join(read_only)}")
-        killed = "journalctl --quiet _PID=1 | grep --extended-regexp 'status=(31/SYS|2[0-4][0-9]/[A-Z])' || true"
-        assert not machines.run(name, killed), name
+def assert_sandboxed(machines: Machines, name: str, *more: str) -> None:
+    running = [one for one in units(machines, name) if one["SubState"] == "running" and one.get("Type")]
+    filtered = {one["Id"]: one["MainPID"] for one in running if one["SystemCallFilter"] not in ("", "~")}
+    read_only = {one["Id"]: one["MainPID"] for one in running if one["ProtectSystem"] == "strict"}
+    assert {"ha-web-ipvs-reader.service", "ha-web-notify.service", *more} <= set(filtered) & set(read_only)
+    modes = machines.run(name, "cd /proc && grep ^Seccomp: " + " ".join(f"{pid}/status" for pid in filtered.values()))
+    assert [line.split()[-1] for line in modes.splitlines()] == ["2"] * len(filtered), modes
+    files = " ".join(f"/proc/{pid}/root/var/lib/written" for pid in read_only.values())
+    refusals = machines.run(name, f"touch {files} 2>&1 || true")
+    assert refusals.count("Read-only file system") == len(read_only), refusals
+    print(f"{name}: system calls filtered for {', '.join(filtered)}; read-only for {', '.join(read_only)}")
+    # Killed by its filter, or never started because systemd could not set its sandbox up.
+    assert not machines.run(name, "journalctl --boot _PID=1 | grep -E 'status=(31/SYS|2[0-4][0-9]/[A-Z])' || true")
+    # Only servers may announce a shutdown. The firewall lets both pass: they come by the loopback.
+    address = machines.all[name].address
+    listen = machines.run(name, "systemctl show --value --property=Listen ha-web-drain.socket")
+    port = int(listen.split()[0].rpartition(":")[2])
+    assert connects(machines, name, address, port, source=address)
+    assert not connects(machines, name, address, port, source="127.0.0.1")
+
+
+def assert_nothing_denied(machines: Machines, name: str) -> None:
+    """In no boot so far. A denial that is provoked shows that others would have been seen."""
+    machines.run(name, "! aa-exec --profile=nvidia_modprobe cat /etc/hostname")
+    denials = wait_for("a denial in the journal", lambda: machines.run(name, DENIALS), 60)
+    assert not [line for line in denials.splitlines() if 'profile="nvidia_modprobe"' not in line]
 
 
 def connects(machines: Machines, name: str, address: str, port: int, *, unit: str = "", source: str = "") -> bool:
@@ -178,20 +179,22 @@ def connects(machines: Machines, name: str, address: str, port: int, *, unit: st
     return said == "connected"
 
 
+def test_boot_brings_all_up(machines: Machines, notes: list[str]) -> None:
+    assert_own_kernel(machines, MONITOR)
+    with timed("until all is whole"):
+        assert_whole(machines, notes)
+    assert_nothing_denied(machines, MONITOR)
+
+
+def test_the_kernel_enforces_the_sandboxes(machines: Machines) -> None:
+    assert_sandboxed(machines, MONITOR, "ha-web-monitor.service", "ha-web-monitor-front.service", "prometheus.service")
+
+
 def test_the_monitor_reaches_the_nodes_alone(machines: Machines) -> None:
     assert get(machines, f"https://{machines.all[MONITOR].address}:9443/api/token", *LOGIN)["token"]
     assert connects(machines, MONITOR, GATEWAY, APT_PROXY_PORT)
     assert not connects(machines, MONITOR, GATEWAY, APT_PROXY_PORT, unit="ha-web-monitor.service")
     assert connects(machines, MONITOR, machines.all["host3"].address, 22, unit="ha-web-monitor.service")
-
-
-def test_only_servers_can_announce_a_shutdown(machines: Machines) -> None:
-    for name, machine in machines.all.items():
-        listen = machines.run(name, "systemctl show --value --property=Listen ha-web-drain.socket")
-        port = int(listen.split()[0].rpartition(":")[2])
-        # The firewall lets both pass: they come by the loopback.
-        assert connects(machines, name, machine.address, port, source=machine.address)
-        assert not connects(machines, name, machine.address, port, source="127.0.0.1")
 
 
 def test_a_second_run_changes_nothing(machines: Machines) -> None:
@@ -214,35 +217,50 @@ def visitors(samples: Path) -> Iterator[None]:
 
 
 def test_a_reboot_costs_no_request(machines: Machines, notes: list[str]) -> None:
-    samples, before = LOGS / "reboot.jsonl", machines.boot_id("host2")
+    samples, before = LOGS / "reboot.jsonl", machines.boot_id(MONITOR)
     with timed("reboot, until all is whole"), visitors(samples):
-        machines.run("host2", "systemd-run --on-active=1 --timer-property=AccuracySec=1s systemctl reboot")
-        machines.wait_for_boot("host2", after=before)
+        machines.run(MONITOR, "systemd-run --on-active=1 --timer-property=AccuracySec=1s systemctl reboot")
+        machines.wait_for_boot(MONITOR, after=before)
         post(machines, notes, "rebooted")
         assert_whole(machines, notes)
     requests = [one for one in map(json.loads, samples.read_text(encoding="utf-8").splitlines()) if "error" in one]
     print(f"{len(requests)} requests, the slowest took {max(one['took'] for one in requests):.1f} s")
     assert not [one for one in requests if one["error"]]
-    assert not machines.run("host2", "journalctl --boot=-1 --quiet _PID=1 | grep 'timed out' || true")
+    assert not machines.run(MONITOR, "journalctl --boot=-1 --quiet _PID=1 | grep 'timed out' || true")
+    assert_nothing_denied(machines, MONITOR)
+
+
+def test_the_other_release_boots_its_kernel(machines: Machines, notes: list[str]) -> None:
+    with timed("change of kernels"):
+        for name in (MONITOR, HOLDER):
+            machines.shut_down(name)
+            machines.boot(name, own_kernel=HOLDER)
+    assert_own_kernel(machines, HOLDER)
+    assert_whole(machines, notes)
+    assert_sandboxed(machines, HOLDER)
+    assert_nothing_denied(machines, HOLDER)
 
 
 def test_the_holder_of_the_vip_crashes(machines: Machines, notes: list[str]) -> None:
-    (holder,) = holders(machines, VIP)
-    before = machines.boot_id(holder)
+    wait_for(f"the VIP on {HOLDER}", lambda: holders(machines, VIP) == [HOLDER], 120)
+    before = machines.boot_id(HOLDER)
     post(machines, notes, "before-the-crash")
     with timed("rehearsal"):
         machines.playbook("rehearse_failover", "--extra-vars=rehearse_kill=host", "--extra-vars=rehearse_confirm=true")
     (file,) = (LOGS / "ha-web-rehearsal").glob("*.json")
     report = json.loads(file.read_text(encoding="utf-8"))
-    print(f"outage {report['outage_s']} s, bound {report['bound_s']} s; {report['failed']} of {report['requests']} failed")
-    assert (report["verdict"], report["node"], report["holder_after"]) == ("held", holder, holder)
+    print(
+        f"outage {report['outage_s']} s, bound {report['bound_s']} s; {report['failed']} of {report['requests']} failed"
+    )
+    assert (report["verdict"], report["node"], report["holder_after"]) == ("held", HOLDER, HOLDER)
     assert "sysrq" in report["what"]
     assert "moved" in {one["event"] for one in report["events"]}
-    machines.wait_for_boot(holder, after=before)
+    machines.wait_for_boot(HOLDER, after=before)
     # No shutdown has left the file system in order.
-    assert "recovering journal" in machines.run(holder, "cat /run/initramfs/fsck.log")
+    assert "recovering journal" in machines.run(HOLDER, "cat /run/initramfs/fsck.log")
     post(machines, notes, "crashed")
     assert_whole(machines, notes)
+    assert_nothing_denied(machines, HOLDER)
 
 
 def of_kinds(snapshot: set[str], *kinds: str) -> set[str]:
@@ -261,12 +279,4 @@ def test_uninstall_leaves_the_servers_as_they_were(machines: Machines, found: di
     for name in machines.all:
         assert not [line for line in left[name] if VIP in line or DATABASE_VIP in line]
         assert not machines.run(name, "systemctl --failed --plain --no-legend"), name
-
-
-def test_apparmor_has_denied_nothing(machines: Machines) -> None:
-    for name in machines.all:
-        assert int(machines.run(name, "aa-status --enforced")) > 0
-        assert not machines.run(name, DENIALS), name
-        # A denial would have shown.
-        machines.run(name, "! aa-exec --profile=nvidia_modprobe cat /etc/hostname")
-        wait_for("a denial in the journal", lambda name=name: machines.run(name, DENIALS), 60)
+    assert_nothing_denied(machines, HOLDER)

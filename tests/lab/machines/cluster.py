@@ -113,28 +113,28 @@ class Machines:
         for folder in (RUN, DISKS):
             shutil.rmtree(folder, ignore_errors=True)
 
-    def boot_user_mode(self) -> None:
-        """Boot all under User-Mode Linux, on which a deployment takes a fraction of the time."""
-        kernel = uml.kernel(say)
-        for machine, core in zip(self.all.values(), cycle(preflight.cores())):
-            self._start(machine, kernels.user_mode(machine, kernel, core), "user-mode")
-        self.each(self.wait_for_boot)
-        self.each(lambda name: self.run(name, _NO_GENERATORS))
-        self.spare_triggers()
+    def boot(self, *names: str, own_kernel: str = "") -> None:
+        """Boot machines at once under User-Mode Linux, but for one that gets the kernel on its disk.
+
+        One processor carries no second one of these: its daemons miss their time-outs.
+        """
+        cores = dict(zip(self.all, cycle(preflight.cores())))
+        for name in names:
+            if name == own_kernel:
+                self._start(name, kernels.emulated(self.all[name], kernels.qemu(say)), "console")
+            else:
+                self._start(name, kernels.user_mode(self.all[name], uml.kernel(say), cores[name]), "user-mode")
+        for name in names:
+            self.wait_for_boot(name)
+            if name != own_kernel:
+                self.run(name, _NO_GENERATORS)
 
     def spare_triggers(self) -> None:
-        """Until the next boot, let packages rebuild neither the initramfs nor the index of manuals: ten minutes each."""
+        """Until the next boot, let packages rebuild neither the initramfs nor the index of manuals: ten minutes."""
         self.each(lambda name: self.run(name, _NO_TRIGGERS))
 
-    def boot(self) -> None:
-        """Boot all at once, each under the kernel that is on its disk."""
-        qemu = kernels.qemu(say)
-        for machine in self.all.values():
-            self._start(machine, kernels.emulated(machine, qemu), "console")
-        self.each(self.wait_for_boot)
-
-    def _start(self, machine: Machine, command: Sequence[str], log: str) -> None:
-        self._processes.start(machine.name, [*namespace.inside(NETNS), *command], LOGS / f"{machine.name}.{log}.log")
+    def _start(self, name: str, command: Sequence[str], log: str) -> None:
+        self._processes.start(name, [*namespace.inside(NETNS), *command], LOGS / f"{name}.{log}.log")
 
     def wait_for_boot(self, name: str, after: str = "") -> None:
         """Wait until a machine's systemd has started all that it can, in another boot than that of the id ``after``."""

@@ -73,7 +73,7 @@ iface {_CARD} inet static
 
 
 def write(machine: Machine, archive: Path, kernel: uml.Kernel, public_key: str) -> None:
-    """Make a machine's disk of the ``archive`` of its system, with the modules of the ``kernel`` that boots it first."""
+    """Make a machine's disk of the ``archive`` of its system, with the modules of the lab's ``kernel``."""
     with TemporaryDirectory(dir=memory.folder()) as folder:
         root = Path(folder, "root")
         uml.unpack(archive, root, kernel)

@@ -20,6 +20,8 @@ _FOR_THE_EMULATOR = (
     # A machine that waits for the processor takes its timers for broken.
     "no_timer_check",
     "tsc=reliable",
+    # A boot starts thirty units at once, which takes minutes.
+    "systemd.default_timeout_start_sec=600",
 )
 
 
