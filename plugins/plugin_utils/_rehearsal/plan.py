@@ -66,8 +66,9 @@ def read(text: str, vips: Sequence[str]) -> Reading:
     }
     # A director that is also a real server always has the VIP on its loopback.
     held = {address for name, found in interfaces.items() if name != "lo" for address in found}
+    # Each host sorts by its own locale.
     state = State(
-        active.strip() == "active", [vip for vip in vips if vip in held], [line for line in rules.splitlines() if line]
+        active.strip() == "active", [vip for vip in vips if vip in held], sorted(filter(None, rules.splitlines()))
     )
     return Reading(state, container.strip(), interfaces)
 

@@ -33,6 +33,12 @@ def test_vip_on_the_loopback_of_a_director_that_serves_makes_no_holder() -> None
     assert (plan["errors"], plan["director"], plan["states"]["lvs1"]["vips"]) == ([], "lvs2", [])
 
 
+def test_directors_may_sort_their_tables_by_different_locales() -> None:
+    other = words("lvs2", rules="".join(f"{line}\n" for line in reversed(RULES.splitlines())))
+    assert planned([healthy()[0], director("lvs2", other)])["errors"] == []
+    assert rehearsal_difference(other, planned(), "lvs2") == ""
+
+
 def test_holder_may_be_another_than_the_preferred_one() -> None:
     plan = planned([director("lvs1", words("lvs1")), director("lvs2", words("lvs2", VIP))])
     assert (plan["director"], plan["heir"]) == ("lvs2", "lvs1")
