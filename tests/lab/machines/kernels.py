@@ -12,8 +12,10 @@ from ..settings import CACHE, GUEST_RELEASE
 from . import disks
 from .machine import MEMORY_MIB, RUN, Machine
 
-_FOR_THE_EMULATOR = (
+_PARAMETERS = (
     "console=ttyS0",
+    # Or the kernel would drop some of AppArmor's messages.
+    "sysctl.kernel.printk_ratelimit=0",
     # QEMU translates a program anew for each address at which it is loaded.
     "norandmaps",
     "mitigations=off",
@@ -54,7 +56,7 @@ def emulated(machine: Machine, root: Path) -> list[str]:
         ("-serial", "stdio"),
         ("-kernel", kernel),
         ("-initrd", initramfs),
-        ("-append", f"root=LABEL={disks.LABEL} ro quiet {' '.join(_FOR_THE_EMULATOR)}"),
+        ("-append", f"root=LABEL={disks.LABEL} ro quiet {' '.join(_PARAMETERS)}"),
         ("-netdev", f"tap,id=card,ifname={machine.tap},script=no,downscript=no"),
         ("-device", f"virtio-net-pci,netdev=card,addr=3,romfile=,mac={machine.mac}"),
         # A crash loses what the machine's kernel has not written. What it has written need not reach our own disk.
