@@ -33,7 +33,6 @@ PROBE = REPO / "plugins/module_utils/_probe.py"
 SNAPSHOT = shlex.join(["python3", "-c", (REPO / "molecule/roles/files/snapshot.py").read_text(encoding="utf-8")])
 # Ours, and those of Debian that the roles configure.
 UNITS = "'ha-web*' 'prometheus*' 'php*-fpm.service' keepalived.service nginx.service apache2.service mariadb.service"
-UNITS += " glusterd.service"
 DENIALS = """journalctl --quiet --output=cat _TRANSPORT=kernel + _TRANSPORT=audit | grep 'apparmor="DENIED"' || true"""
 
 
@@ -113,7 +112,7 @@ def assert_whole(machines: Machines, notes: list[str]) -> None:
     def all_answer() -> bool:
         if page := get(machines, f"http://{VIP}/"):
             pages[page.pop("server")] = page
-        return set(pages) == set(machines.all)
+        return set(pages) == {HOLDER, MONITOR}
 
     def calm() -> bool:
         said = machines.run(MONITOR, "wget --quiet --output-document=- http://127.0.0.1:9443/findings || echo silent")
@@ -257,7 +256,7 @@ def test_the_holder_of_the_vip_crashes(machines: Machines, notes: list[str]) -> 
     assert "moved" in {one["event"] for one in report["events"]}
     machines.wait_for_boot(HOLDER, after=before)
     # No shutdown has left the file system in order.
-    assert "recovering journal" in machines.run(HOLDER, "cat /run/initramfs/fsck.log")
+    assert "recovery required" in machines.run(HOLDER, "journalctl --dmesg | grep EXT4-fs")
     post(machines, notes, "crashed")
     assert_whole(machines, notes)
     assert_nothing_denied(machines, HOLDER)

@@ -56,14 +56,15 @@ _PROGRAMS = Path(sys.executable).parent
 
 
 class Machines:
-    """The directors of an inventory, which has no other hosts to deploy. They take the lab's releases in turn."""
+    """The hosts of an inventory but for those outside. In the order of their names they take the lab's releases in turn."""
 
     def __init__(self, inventory: Path) -> None:
         self.inventory = inventory
         listed = json.loads(uml.run(_PROGRAMS / "ansible-inventory", "--inventory", inventory, "--list"))
+        hosts = listed["_meta"]["hostvars"]
         self.all = {
-            name: Machine(name, listed["_meta"]["hostvars"][name]["ansible_host"], release)
-            for name, release in zip(listed["directors"]["hosts"], cycle(RELEASES))
+            name: Machine(name, hosts[name]["ansible_host"], release)
+            for name, release in zip(sorted(set(hosts) - set(listed["outside"]["hosts"])), cycle(RELEASES))
         }
         self._processes = Processes(RUN / "processes")
 

@@ -67,8 +67,6 @@ iface {_CARD} inet static
         f"etc/sudoers.d/{USER}": f"{USER} ALL=(ALL) NOPASSWD: ALL\n",
         # One name for the cards of both kernels.
         "etc/systemd/network/10-card.link": f"[Match]\nMACAddress={machine.mac}\n[Link]\nName={_CARD}\n",
-        # For geo-replication, glusterd calls it some dozen times at each start: five minutes of an emulator.
-        "etc/dpkg/dpkg.cfg.d/gsyncd": "path-exclude=/usr/lib*/glusterfs/gsyncd\n",
         # Or each login starts a systemd for the user, which takes an emulator many seconds.
         f"var/lib/systemd/linger/{USER}": "",
     }

@@ -1,28 +1,29 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Three hosts that do everything. The second has the second Debian release.
+# Two hosts that balance and serve, the second of the second Debian release. Their data is on a third, which is never
+# emulated: with Galera and bricks as well, an emulated host has no idle time.
 ---
 all:
   children:
     directors:
-      hosts: &three
+      hosts: &two
         host1: {ansible_host: 10.86.0.11}
         host2: {ansible_host: 10.86.0.12}
+    web: {hosts: *two}
+    database:
+      hosts:
         host3: {ansible_host: 10.86.0.13}
-      vars:
-        ansible_become: true
-    web: {hosts: *three}
-    database: {hosts: *three}
-    replicated_storage: {hosts: *three}
-    # Three would take all of the processor.
+    storage: {hosts: {host3: {}}}
     monitor: {hosts: {host2: {}}}
     outside:
       hosts:
         controller:
           ansible_host: 10.86.0.1
           ansible_connection: local
+          ansible_become: false
           ansible_python_interpreter: "{{ ansible_playbook_python }}"
   vars:
+    ansible_become: true
     ha_web_vip: 10.86.0.100
     ha_web_database_vip: 10.86.0.110
     ha_web_firewall: true
@@ -45,7 +46,6 @@ all:
     ha_web_advert_interval: 1
     ha_web_virtual_services:
       - {name: web, check: {interval: 5, timeout: 5}}
-    mariadb_suspect_timeout: 10
     rehearse_path: /static.html
     rehearse_rate: 10
     rehearse_timeout: 0.99
