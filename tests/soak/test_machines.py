@@ -131,7 +131,7 @@ def assert_whole(machines: Machines, notes: list[str]) -> None:
         wanted = [one for one in units(machines, name) if one["UnitFileState"] == "enabled"]
         assert {"keepalived.service", "ha-web-firewall.service"} <= {one["Id"] for one in wanted}
         down = [one["Id"] for one in wanted if one["ActiveState"] != "active" and one.get("Type") != "oneshot"]
-        assert not down, name
+        assert set(down) <= {"ha-web-vrrp-guard.service"}, name  # it runs only while VRRP settings change
         assert not machines.run(name, "journalctl --boot --quiet _PID=1 | grep 'ordering cycle' || true"), name
 
 

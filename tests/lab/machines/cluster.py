@@ -56,7 +56,7 @@ _PROGRAMS = Path(sys.executable).parent
 
 
 class Machines:
-    """The hosts of an inventory but for those outside. In the order of their names they take the lab's releases in turn."""
+    """An inventory's hosts but for those outside. In the order of their names they take the lab's releases in turn."""
 
     def __init__(self, inventory: Path) -> None:
         self.inventory = inventory
