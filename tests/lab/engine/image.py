@@ -32,7 +32,7 @@ _HOOKS = (
     # one processor. A container needs but that of init scripts.
     'cd "$1" && mkdir --parents etc/systemd/system-generators; for one in usr/lib/systemd/system-generators/systemd-*;'
     " do ln --symbolic /dev/null etc/systemd/system-generators/${one##*/}; done;"
-    " rm etc/systemd/system-generators/systemd-sysv-generator",
+    " rm --force etc/systemd/system-generators/systemd-sysv-generator",
     # As on a machine: what is unmounted is gone for daemons with a /tmp of their own as well. systemd leaves that alone
     # in a container.
     'cd "$1/etc/systemd/system" && mkdir --parents sysinit.target.wants && printf "[Unit]\\nDefaultDependencies=no\\n'
