@@ -12,6 +12,7 @@
     - name: Validate each host's role variables
       lvs.ha_web.declared:
       register: ha_web_declared
+      # The next task fails, and prints the errors once.
       failed_when: false
       run_once: true
 

@@ -12,6 +12,7 @@
       lvs.ha_web.sh:
         cmd: "{{ lookup('ansible.builtin.file', '../files/check_disk.sh') }}"
       register: ha_web_reached
+      # The next task fails, and prints the error once.
       failed_when: false
       tags: [always]
 

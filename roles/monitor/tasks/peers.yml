@@ -19,4 +19,5 @@
     cmd: cat {{ __monitor_peers }}/{{ item | quote }}.pem
   loop: "{{ __monitor_hosts | difference(__monitor_read | map(attribute='item')) }}"
   register: __monitor_stored_certificates
+  # None is stored of a host that has never been on.
   failed_when: false
