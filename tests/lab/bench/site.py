@@ -13,9 +13,8 @@ from __future__ import annotations
 import json
 import re
 import shutil
-import statistics
 import sys
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from dataclasses import asdict, dataclass
 from datetime import datetime, timezone
 from pathlib import Path
@@ -36,7 +35,7 @@ from ..tools import applications, pythons
 from .command_line import command
 from .ipvs import table
 
-ROUNDS = 3
+POWER_LOSSES = 3
 REQUESTS = 300
 
 SITE = REPO / "playbooks/site.yml"
@@ -88,7 +87,7 @@ class Run:
     changed: int
 
 
-Runs = dict[str, list[Run]]
+Runs = dict[str, Run]
 
 
 def reading(ran: stock.Ran) -> Run:
@@ -141,12 +140,11 @@ def deployed(
     anew(cluster, detail)
     with stock.controller(cluster, archive, pipelined=cluster.nodes) as controller:
         detail(FIRST)
-        runs = {FIRST: [reading(controller.run(book, *arguments, **(settings or {})))], AGAIN: []}
+        runs = {FIRST: reading(controller.run(book, *arguments, **(settings or {})))}
         serves(cluster)
-        for turn in range(ROUNDS):
-            detail(f"{AGAIN}, {turn + 1} of {ROUNDS}")
-            runs[AGAIN].append(reading(controller.run(book, *arguments, **(settings or {}))))
-    if book != _PEER_PLAYBOOK and any(run.changed for run in runs[AGAIN]):
+        detail(AGAIN)
+        runs[AGAIN] = reading(controller.run(book, *arguments, **(settings or {})))
+    if book != _PEER_PLAYBOOK and runs[AGAIN].changed:
         raise LabError(f"{book}: a run that should change nothing changed something")
     return runs
 
@@ -155,8 +153,8 @@ def other_ways(cluster: Cluster) -> dict[str, Runs]:
     """Run again without pipelining, and by Mitogen as it is published."""
     with stock.controller(cluster) as controller:
         return {
-            f"{WHOLE}, no pipelining": {AGAIN: [reading(controller.run("lvs.ha_web.site"))]},
-            f"{WHOLE}, Mitogen": {AGAIN: [reading(controller.run("lvs.ha_web.site", **_MITOGEN))]},
+            f"{WHOLE}, no pipelining": {AGAIN: reading(controller.run("lvs.ha_web.site"))},
+            f"{WHOLE}, Mitogen": {AGAIN: reading(controller.run("lvs.ha_web.site", **_MITOGEN))},
         }
 
 
@@ -181,7 +179,7 @@ def wordpress(detail: Detail) -> Runs:
     if not run.changed:
         raise LabError("deploy has found no new release")
     playbook.output(cluster.engine, inventory, _SHARED / "destroy.yml")
-    return {DEPLOY: [run]}
+    return {DEPLOY: run}
 
 
 # The peer
@@ -212,9 +210,9 @@ def peer(cluster: Cluster, detail: Detail) -> Runs:
 def losses(cluster: Cluster, detail: Detail) -> list[float]:
     """Cut the master's power a few times; return the outages, each within the bound of the cluster's topology."""
     outages = []
-    for turn in range(ROUNDS):
+    for turn in range(POWER_LOSSES):
         node = cluster.preferred_master
-        detail(f"power loss of the master, {turn + 1} of {ROUNDS}")
+        detail(f"power loss of the master, {turn + 1} of {POWER_LOSSES}")
         outages.append(masters.power_loss(cluster, lambda _text: None).seconds)
         masters.returns(cluster, node, lambda _text: None)
     return outages
@@ -271,7 +269,7 @@ def measure(cluster: Cluster) -> dict[str, Any]:
     return {
         "date": datetime.now(timezone.utc).date().isoformat(),
         "versions": stated,
-        "runs": {name: {kind: list(map(asdict, some)) for kind, some in kinds.items()} for name, kinds in runs.items()},
+        "runs": {name: {kind: asdict(run) for kind, run in kinds.items()} for name, kinds in runs.items()},
         "bounds": {"lvs.ha_web": bounds(cluster), "keepalived's own": bounds(own)},
         "outages": outages,
     }
@@ -280,17 +278,13 @@ def measure(cluster: Cluster) -> dict[str, Any]:
 # Tables for people
 
 
-def _median(runs: Sequence[Mapping[str, Any]], key: str) -> float:
-    return float(statistics.median(run[key] for run in runs))
-
-
 def _row(runs: Mapping[str, Any], name: str, kind: str) -> tuple[str, ...]:
     """Return a run's figures, with their ratios to 0.4.0, or for four daemons to the peer."""
-    some, base = runs[name][kind], runs[PEER if name in (PEER, SAME) else EARLIER].get(kind)
+    run, base = runs[name][kind], runs[PEER if name in (PEER, SAME) else EARLIER].get(kind)
     cells = [f"{kind}: {name}"]
     for key in ("seconds", "calls"):
-        cells += [f"{_median(some, key):.0f}", f"{_median(some, key) / _median(base, key):.2f}" if base else ""]
-    return (*cells, *(str(some[-1][key]) for key in ("tasks", "lines", "skipping")))
+        cells += [f"{run[key]:.0f}", f"{run[key] / base[key]:.2f}" if base else ""]
+    return (*cells, *(str(run[key]) for key in ("tasks", "lines", "skipping")))
 
 
 def page(record: dict[str, Any]) -> str:
@@ -316,7 +310,7 @@ def page(record: dict[str, Any]) -> str:
     return "\n\n".join(
         [
             f"Measured on {record['date']} with {stated}.",
-            table(("run", "s, median", "ratio", "calls", "ratio", "tasks", "lines", "of them skipping"), rows),
+            table(("run", "seconds", "ratio", "calls", "ratio", "tasks", "lines", "of them skipping"), rows),
             "Seconds until a fault is over for clients, by configuration:",
             table(("fault", "bound", "outages", "bound with keepalived's own times", "outages"), faults),
         ]

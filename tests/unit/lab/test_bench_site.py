@@ -55,8 +55,8 @@ def test_keepalived_has_its_own_times() -> None:
 
 
 def test_page_holds_the_run_against_the_release_and_the_peer() -> None:
-    def runs(seconds: float) -> list[dict[str, Any]]:
-        return [asdict(Run(seconds, calls=int(seconds) + 100, tasks=300, lines=600, skipping=30, changed=0))]
+    def runs(seconds: float) -> dict[str, Any]:
+        return asdict(Run(seconds, calls=int(seconds) + 100, tasks=300, lines=600, skipping=30, changed=0))
 
     both = {"lvs.ha_web": [0.2, 0.3], "keepalived's own": [3.1, 3.5]}
     promised = dict.fromkeys(("power loss of the master", "web server that refuses"), 1.0)
