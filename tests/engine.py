@@ -43,8 +43,10 @@ def _traces() -> dict[str, str]:
         "namespaces": output("ip", "netns", "list"),
         "addresses": output("ip", "-brief", "address"),
         "routes": output("ip", "route"),
-        # ip mounts that one for a machine's first namespace, and all later ones share it.
-        "mounts": output("grep", "--invert-match", " /run/netns ", "/proc/mounts"),
+        # Only those that name the engine or its cache: the unit tests, which run beside this one, mount too.
+        "mounts": "\n".join(
+            line for line in output("mount").splitlines() if settings.NAME in line or str(settings.CACHE) in line
+        ),
         "processes": "\n".join(
             line for line in output("ps", "-eo", "args").splitlines() if settings.NAME in line and "python" not in line
         ),
