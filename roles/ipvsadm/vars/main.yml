@@ -4,6 +4,7 @@
 __ipvsadm_steps:
   install:
     - apt: {name: [ipvsadm, kmod, procps]}
+    - file: {path: /etc/modules-load.d, state: directory, owner: null, group: null, mode: null}
     - copy:
         content: "# Ansible managed\n{{ __ipvsadm_config.modules | join('\n') }}\n"
         dest: /etc/modules-load.d/ha-web-ipvs.conf
