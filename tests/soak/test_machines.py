@@ -9,6 +9,7 @@ AppArmor: first the monitor's, then the holder of the VIP.
 from __future__ import annotations
 
 import json
+import re
 import shlex
 import subprocess
 import sys
@@ -33,7 +34,6 @@ PROBE = REPO / "plugins/module_utils/_probe.py"
 SNAPSHOT = shlex.join(["python3", "-c", (REPO / "molecule/roles/files/snapshot.py").read_text(encoding="utf-8")])
 # Ours, and those of Debian that the roles configure.
 UNITS = "'ha-web*' 'prometheus*' 'php*-fpm.service' keepalived.service nginx.service apache2.service mariadb.service"
-DENIALS = """journalctl --quiet --output=cat _TRANSPORT=kernel + _TRANSPORT=audit | grep 'apparmor="DENIED"' || true"""
 
 
 @contextmanager
@@ -104,6 +104,13 @@ def units(machines: Machines, name: str) -> list[dict[str, str]]:
     return [dict(line.partition("=")[::2] for line in one.splitlines()) for one in said.split("\n\n")]
 
 
+def logged(machines: Machines, name: str, selection: str, pattern: str) -> list[str]:
+    """Return the lines that match, of a part of the journal that is not empty."""
+    lines = machines.run(name, f"journalctl --quiet --output=cat {selection}").splitlines()
+    assert lines, selection
+    return [line for line in lines if re.search(pattern, line)]
+
+
 def assert_whole(machines: Machines, notes: list[str]) -> None:
     """Each server answers at the VIP with all notes, the monitor finds nothing, and all units are up."""
     pages: dict[str, Any] = {}
@@ -132,7 +139,7 @@ def assert_whole(machines: Machines, notes: list[str]) -> None:
         assert {"keepalived.service", "ha-web-firewall.service"} <= {one["Id"] for one in wanted}
         down = [one["Id"] for one in wanted if one["ActiveState"] != "active" and one.get("Type") != "oneshot"]
         assert set(down) <= {"ha-web-vrrp-guard.service"}, name  # it runs only while VRRP settings change
-        assert not machines.run(name, "journalctl --boot --quiet _PID=1 | grep 'ordering cycle' || true"), name
+        assert not logged(machines, name, "--boot _PID=1", "ordering cycle"), name
 
 
 def assert_own_kernel(machines: Machines, name: str) -> None:
@@ -153,7 +160,7 @@ def assert_sandboxed(machines: Machines, name: str, *more: str) -> None:
     assert refusals.count("Read-only file system") == len(read_only), refusals
     print(f"{name}: system calls filtered for {', '.join(filtered)}; read-only for {', '.join(read_only)}")
     # Killed by its filter, or never started because systemd could not set its sandbox up.
-    assert not machines.run(name, "journalctl --boot _PID=1 | grep -E 'status=(31/SYS|2[0-4][0-9]/[A-Z])' || true")
+    assert not logged(machines, name, "--boot _PID=1", "status=(31/SYS|2[0-4][0-9]/[A-Z])")
     # Only servers may announce a shutdown. The firewall lets both pass: they come by the loopback.
     address = machines.all[name].address
     listen = machines.run(name, "systemctl show --value --property=Listen ha-web-drain.socket")
@@ -165,8 +172,9 @@ def assert_sandboxed(machines: Machines, name: str, *more: str) -> None:
 def assert_nothing_denied(machines: Machines, name: str) -> None:
     """In no boot so far. A denial that is provoked shows that others would have been seen."""
     machines.run(name, "! aa-exec --profile=nvidia_modprobe cat /etc/hostname")
-    denials = wait_for("a denial in the journal", lambda: machines.run(name, DENIALS), 60)
-    assert not [line for line in denials.splitlines() if 'profile="nvidia_modprobe"' not in line]
+    kernel = "_TRANSPORT=kernel + _TRANSPORT=audit"
+    denials = wait_for("a denial in the journal", lambda: logged(machines, name, kernel, 'apparmor="DENIED"'), 60)
+    assert not [line for line in denials if 'profile="nvidia_modprobe"' not in line]
 
 
 def connects(machines: Machines, name: str, address: str, port: int, *, unit: str = "", source: str = "") -> bool:
@@ -225,7 +233,7 @@ def test_a_reboot_costs_no_request(machines: Machines, notes: list[str]) -> None
     requests = [one for one in map(json.loads, samples.read_text(encoding="utf-8").splitlines()) if "error" in one]
     print(f"{len(requests)} requests, the slowest took {max(one['took'] for one in requests):.1f} s")
     assert not [one for one in requests if one["error"]]
-    assert not machines.run(MONITOR, "journalctl --boot=-1 --quiet _PID=1 | grep 'timed out' || true")
+    assert not logged(machines, MONITOR, "--boot=-1 _PID=1", "timed out")
     assert_nothing_denied(machines, MONITOR)
 
 
