@@ -160,9 +160,10 @@ class Reader:
             if (number := number_in(server["track_file"])) is not None
         }
         standby = number_in(wanted["standby_file"])
-        held = dict(self._held())
-        figures = text(known, now=now, held=held, track=track, standby=standby)
-        replace_anyway(wanted["textfile"], figures, durable=False)
+        # An overloaded host keeps the last figures, whose age shows.
+        with suppress(subprocess.TimeoutExpired):
+            figures = text(known, now=now, held=dict(self._held()), track=track, standby=standby)
+            replace_anyway(wanted["textfile"], figures, durable=False)
 
     def _held(self) -> Iterator[tuple[tuple[str, str, str], bool]]:
         there = addresses()

@@ -7,6 +7,7 @@ from __future__ import annotations
 import json
 import os
 import select
+import subprocess
 from pathlib import Path
 from typing import Any
 
@@ -209,6 +210,20 @@ def test_publish(configuration: dict[str, Any], tmp_path: Path) -> None:
     ]
     assert "ha_web_standby 1" in written
     assert Path(configuration["textfile"]).stat().st_mode & 0o777 == 0o644
+
+
+def test_a_slow_host_keeps_its_figures_and_its_events(
+    configuration: dict[str, Any], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    reader = Reader(configuration)
+    reader.publish(1.0)
+    before = Path(configuration["textfile"]).read_text()
+    monkeypatch.setattr(notify, "addresses", lambda: subprocess.run(["sleep", "60"], timeout=0.01, check=True))
+    Keepalived(configuration["fifos"]["vrrp"]).write(MASTER)
+    reader.step(2.0)
+    reader.publish(2.0)
+    assert Path(configuration["textfile"]).read_text() == before
+    assert ("ha_web_ipv4", "master") in events(configuration)
 
 
 def test_events_are_the_newest(configuration: dict[str, Any]) -> None:
