@@ -122,11 +122,13 @@ class Applier:
     def _awaits(self, step: Step, answer: Mapping[str, Any]) -> bool:
         """Tell whether an action would look for what check mode has not made: a unit, a file, an owner, a tool."""
         owners = (step.arguments.get("owner"), step.arguments.get("group"))
+        made = self.result["changed_names"]
         return (
             step.kind == "sysctl"
             or bool(answer.get("reload"))
+            or (step.kind == "unit" and f"/etc/systemd/system/{step.name}" in made)
             or (step.action == "file" and step.kind == "file" and "missing" in answer)
-            or ("missing" not in answer and any(name in self.result["changed_names"] for name in owners))
+            or ("missing" not in answer and any(name in made for name in owners))
         )
 
     def _refresh(self, stale: Mapping[str, str], reload: bool) -> None:

@@ -300,6 +300,18 @@ def test_files_and_units_between_two_actions_travel_in_one_call(check: bool) -> 
     assert host.calls == (["ask", "user"] if check else real)
 
 
+def test_check_mode_does_not_look_for_a_unit_that_it_would_have_masked() -> None:
+    declared = [
+        {"file": {"path": "/etc/systemd/system/a.socket", "src": "/dev/null", "state": "link", "force": True}},
+        {"systemd_service": {"name": "a.socket", "state": "stopped", "masked": True}},
+    ]
+    host = Host([{"done": False}] * 2)
+    applier = Applier(host, check=True)
+    applier.apply(steps({"steps": declared}), reload=True)
+    assert applier.result["changed_names"] == ["/etc/systemd/system/a.socket", "a.socket"]
+    assert host.calls == ["ask"]
+
+
 WHOLE = {**FILE, "group": "root"}
 
 
