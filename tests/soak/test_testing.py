@@ -28,6 +28,7 @@ def test_deployment(site: EditedSite) -> None:
     site.run("site", "--check", "--diff")
     assert "untried" not in site.run()
     serves(site.cluster)
+    assert site.cluster.run("web1", "findmnt --noheadings --output FSTYPE /srv/ha-web/shared").strip() == "nfs4"
     print(site.cluster.run("web1", "dpkg-query --show nginx apache2 'php*.*-fpm' python3"))
 
 

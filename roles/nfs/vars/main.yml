@@ -20,6 +20,9 @@ __nfs_steps:
         group: "{item[group]}"
         mode: "{item[mode]}"
       each: "{{ [{'owner': 'root', 'group': 'root', 'mode': '0755'}] | product(nfs_exports) | map('combine') }}"
+    # By netlink, the mountd of nfs-utils 3.1 ignores rootdir, and no share can be mounted. Earlier ones have no such
+    # setting, so it is worth no restart of its own.
+    - copy: {content: "# Ansible managed\n[mountd]\nno-netlink=y\n", dest: /etc/nfs.conf.d/ha-web-mountd.conf}
     # A restart loses no locks or open files: clients wait for seconds, and reclaim them.
     - template: {src: nfs.conf.j2, dest: /etc/nfs.conf.d/ha-web.conf}
       restarts: nfs-server
