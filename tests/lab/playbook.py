@@ -32,6 +32,8 @@ def environment(engine: Engine) -> dict[str, str]:
         **os.environ,
         **engine.environment(),
         "ANSIBLE_CONFIG": str(REPO / "ansible.cfg"),
+        # Else Ansible names a task only when it has ended, too late for a line of progress.
+        "ANSIBLE_DISPLAY_SKIPPED_HOSTS": "true",
         # All nodes at once: a task waits for the engine more than for this machine.
         "ANSIBLE_FORKS": "10",
         # A node under load needs more than the usual 10 s to start Python in.
