@@ -46,6 +46,8 @@ all:
     ha_web_advert_interval: 1
     ha_web_virtual_services:
       - {name: web, check: {interval: 5, timeout: 5}}
+    nfs_check_timeout: 20
+    nfs_detach_after: 120
     rehearse_path: /static.html
     rehearse_rate: 10
     rehearse_timeout: 0.99
