@@ -233,7 +233,8 @@ def test_a_reboot_costs_no_request(machines: Machines, notes: list[str]) -> None
     requests = [one for one in map(json.loads, samples.read_text(encoding="utf-8").splitlines()) if "error" in one]
     print(f"{len(requests)} requests, the slowest took {max(one['took'] for one in requests):.1f} s")
     assert not [one for one in requests if one["error"]]
-    assert not logged(machines, MONITOR, "--boot=-1 _PID=1", "timed out")
+    # The storage watcher repeats a mount that a booting emulator was too slow for.
+    assert not logged(machines, MONITOR, "--boot=-1 _PID=1", "(?<!Mounting) timed out")
     assert_nothing_denied(machines, MONITOR)
 
 
