@@ -101,7 +101,7 @@ engine-test: venv ## the life of the embedded engine, beside one that may be run
 integration: venv ## the modules on the real kernel, keepalived.conf in keepalived: make integration ARGS="-k scheduler"
 	@$(LAB) integration $(ARGS)
 
-bench: venv ## the cluster deployed by stock Ansible and run again, beside 0.4.0, a peer and keepalived's own times
+bench: venv ## the cluster deployed by stock Ansible and run again, beside 0.4.0, a peer and keepalived's own times (two hours)
 	@$(LAB) run .venv/bin/python -m lab.bench.site --inventory molecule/default/inventory --out build/bench-site
 
 bench-ipvs: venv ## large IPVS tables beside ipvsadm and pyroute2: times, memory, messages (7 minutes)

@@ -5,4 +5,7 @@ bugfixes:
   - >-
     mariadb role - the check of new settings no longer removes the folder in which Ansible runs its modules. Over SSH
     that is the home folder of the login user. No release had this fault.
+  - nfs role - clients can mount the shares of a server with nfs-utils 3.1, and check mode passes without rpcbind.
+  - ipvsadm role - it no longer fails on a host without ``/etc/modules-load.d``.
+  - exporter role - ``ha-web-notify`` no longer ends when its host is overloaded.
   - rehearse_failover - directors with different locales are no longer refused for IPVS tables that differ.
