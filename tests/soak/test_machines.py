@@ -34,6 +34,8 @@ PROBE = REPO / "plugins/module_utils/_probe.py"
 SNAPSHOT = shlex.join(["python3", "-c", (REPO / "molecule/roles/files/snapshot.py").read_text(encoding="utf-8")])
 # Ours, and those of Debian that the roles configure.
 UNITS = "'ha-web*' 'prometheus*' 'php*-fpm.service' keepalived.service nginx.service apache2.service mariadb.service"
+# On Debian 13 the first appears by itself, and the second disables itself.
+NOT_OURS = r"file: (/etc/iproute2|\S+/apt-listchanges.timer) "
 
 
 @contextmanager
@@ -282,9 +284,11 @@ def test_uninstall_leaves_the_servers_as_they_were(machines: Machines, found: di
     left = machines.each(lambda name: set(machines.run(name, SNAPSHOT).splitlines()))
     assert not get(machines, f"http://{VIP}/")
     kinds = ("package", "file", "ipvs", "nft", "listens")
-    differences = {name: sorted(of_kinds(left[name] ^ found[name], *kinds)) for name in machines.all}
-    assert differences == {name: [] for name in machines.all}
+    # The host of the database keeps its data, and the user who owns it.
+    for name in (HOLDER, MONITOR):
+        assert not [line for line in of_kinds(left[name] ^ found[name], *kinds) if not re.match(NOT_OURS, line)], name
     for name in machines.all:
+        assert not of_kinds(found[name] - left[name], "package"), name
         assert not [line for line in left[name] if VIP in line or DATABASE_VIP in line]
         assert not machines.run(name, "systemctl --failed --plain --no-legend"), name
     assert_nothing_denied(machines, HOLDER)

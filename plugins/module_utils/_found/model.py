@@ -69,6 +69,8 @@ class Record:
     complete: bool = True
     wanted: list[str] = field(default_factory=list)
     missing: list[str] = field(default_factory=list)
+    # The packages that the node had before the first role. Records of 0.4.0 have none.
+    installed: list[str] = field(default_factory=list)
     owns: list[Trace] = field(default_factory=list)
     replaces: list[str] = field(default_factory=list)
     files: dict[str, Entry] = field(default_factory=dict)

@@ -199,10 +199,11 @@ def installed(run: Run) -> set[str]:
     return {line[3:] for line in lines.splitlines() if line[1:2] not in ("n", "c")}
 
 
-def unneeded_without(packages: Sequence[str], run: Run) -> list[str]:
+def unneeded_without(packages: Sequence[str], found: set[str], run: Run) -> list[str]:
     """Return these packages, and those that they alone brought, without any that something else needs.
 
-    apt is asked with marks of its own, in which nobody has wished for them by name.
+    apt is asked with marks of its own, in which nobody has wished for them by name. Those that were ``found`` on the
+    node stay, also if they came by a recommendation and only ours depend on them.
     """
     with tempfile.TemporaryDirectory(prefix="ha-web-") as folder:
         marks = f"{folder}/extended_states"
@@ -212,6 +213,9 @@ def unneeded_without(packages: Sequence[str], run: Run) -> list[str]:
         before = removed(run(["apt-get", *own, "--simulate", "autoremove"], True)[1])
         run(["apt-mark", *own, "auto", *packages], True)
         after = removed(run(["apt-get", *own, "--simulate", "autoremove"], True)[1])
+        if spared := sorted(found.intersection(after)):
+            run(["apt-mark", *own, "manual", *spared], True)
+            after = removed(run(["apt-get", *own, "--simulate", "autoremove"], True)[1])
     return sorted((set(after) - set(before)) | (set(after) & set(packages)))
 
 

@@ -31,6 +31,8 @@ def look(spec: Spec, key: str, records: dict[str, Record], run: node.Run, *, wri
     new = model.unseen(record, spec)
 
     there = node.installed(run)
+    if was is None:
+        record.installed = sorted(model.held(others, "installed") if others else there)
     record.wanted += new.packages
     record.missing += sorted(set(new.packages) - there - model.held(others, "missing"))
     record.owns += [one for one in spec.owns if one not in record.owns]

@@ -118,7 +118,7 @@ class Restorer:
         ours = [name for name in given_up if name in there]
         if not ours:
             return
-        unneeded = node.unneeded_without(ours, self._run)
+        unneeded = node.unneeded_without(ours, model.held(self._leaving, "installed") - set(ours), self._run)
         self._kept = set(ours) - set(unneeded)
         if self._kept:
             self.left.append(f"packages that something else needs: {' '.join(sorted(self._kept))}")
