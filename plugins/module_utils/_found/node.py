@@ -23,7 +23,7 @@ RECORDS = "/var/lib/ha-web/found"
 # Of this collection alone, and shared by its roles.
 SHARED = ("/etc/ha-web", "/usr/local/lib/ha-web", "/usr/local/share/ha-web", "/run/ha-web", RECORDS, "/var/lib/ha-web")
 _STATES = "/var/lib/apt/extended_states"
-# What is only recommended was there before the roles came, or is not needed: they install nothing of that kind.
+# Else a package that the roles brought would stay because another recommends it.
 _APT = ("-o", "APT::AutoRemove::RecommendsImportant=false", "-o", "APT::AutoRemove::SuggestsImportant=false")
 
 # A command's exit code and output.
@@ -239,6 +239,12 @@ def unit_states(units: Sequence[str], run: Run) -> dict[str, Entry]:
             "active": values.get("ActiveState") in ("active", "activating", "reloading"),
         }
     return found
+
+
+def failed_and_gone(run: Run) -> list[str]:
+    """Return the failed units that no longer exist."""
+    _code, lines = run(["systemctl", "list-units", "--failed", "--plain", "--no-legend"], False)
+    return [words[0] for words in map(str.split, lines.splitlines()) if words[1:2] == ["not-found"]]
 
 
 def instances(units: Sequence[str], run: Run) -> list[str]:

@@ -57,6 +57,9 @@ class Restorer:
         # A mount unit of a purged package, a drop-in that came back.
         if self.changes:
             self._command("systemctl", "daemon-reload")
+            # Some daemons fail as their package stops them, which would leave the host degraded.
+            if gone := node.failed_and_gone(self._run):
+                self._command("systemctl", "reset-failed", "--", *gone)
 
     def _do(self, what: str) -> bool:
         """Note a change, and tell whether it is to be made."""

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import json
 import os
+import shutil
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -132,6 +133,33 @@ def test_what_another_role_has_changed_is_as_that_one_found_it(home: Path) -> No
     found = record.look(Spec("handover", packages=("nginx",), sysctl={name: "0"}), "k", others, run, write=False)
     assert (found.sysctl[name], found.missing) == (entry, [])
     assert not (home / "found").exists()
+
+
+def test_the_first_role_lists_the_packages_of_the_node_for_all() -> None:
+    assert record.look(Spec("nginx"), "k", {}, run, write=False).installed == ["nftables"]
+    for first in ([], ["psmisc"]):
+        others = {"php": Record("php", installed=first)}
+        assert record.look(Spec("nginx"), "k", others, run, write=False).installed == first
+
+
+@pytest.mark.skipif(not shutil.which("apt-mark"), reason="it asks apt")
+@pytest.mark.parametrize(("found", "purged"), [({"procps", "psmisc"}, []), ({"procps"}, ["psmisc"])])
+def test_a_recommended_package_stays_if_the_node_had_it(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, found: set[str], purged: list[str]
+) -> None:
+    packages = {"procps": "Recommends: psmisc\n", "fpm": "Depends: psmisc, cli\n", "psmisc": "", "cli": ""}
+    common = "Status: install ok installed\nArchitecture: all\nVersion: 1\n"
+    (tmp_path / "status").write_text("".join(f"Package: {name}\n{common}{more}\n" for name, more in packages.items()))
+    (tmp_path / "marks").write_text("".join(f"Package: {name}\nAuto-Installed: 1\n\n" for name in ("psmisc", "cli")))
+    (tmp_path / "apt.conf").write_text(f'Dir "{tmp_path}"; Dir::State::status "{tmp_path}/status";')
+    monkeypatch.setenv("APT_CONFIG", str(tmp_path / "apt.conf"))
+    monkeypatch.setattr(node, "_STATES", str(tmp_path / "marks"))
+    assert node.unneeded_without(["fpm"], found, node.execute) == ["cli", "fpm", *purged]
+
+
+def test_only_failed_units_that_are_gone_are_reset() -> None:
+    listed = "nfs-blkmap.service not-found failed failed nfs-blkmap.service\nshop.service loaded failed failed Shop\n"
+    assert node.failed_and_gone(lambda *_: (0, listed)) == ["nfs-blkmap.service"]
 
 
 def test_words_tell_the_roles_files_from_others(tmp_path: Path) -> None:
