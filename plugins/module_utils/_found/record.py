@@ -26,13 +26,12 @@ def look(spec: Spec, key: str, records: dict[str, Record], run: node.Run, *, wri
     """
     was = records.get(spec.name)
     unknown = was is None and bool(node.traces([*spec.owns, *spec.marks]))
-    record = was or Record(spec.name, complete=not unknown)
     others = [other for name, other in records.items() if name != spec.name]
+    there = node.installed(run)
+    before_all = model.held(others, "installed") if others else there
+    record = was or Record(spec.name, complete=not unknown, installed=sorted(before_all))
     new = model.unseen(record, spec)
 
-    there = node.installed(run)
-    if was is None:
-        record.installed = sorted(model.held(others, "installed") if others else there)
     record.wanted += new.packages
     record.missing += sorted(set(new.packages) - there - model.held(others, "missing"))
     record.owns += [one for one in spec.owns if one not in record.owns]
