@@ -158,6 +158,7 @@ def assert_sandboxed(machines: Machines, name: str, *more: str) -> None:
     modes = machines.run(name, "cd /proc && grep ^Seccomp: " + " ".join(f"{pid}/status" for pid in filtered.values()))
     assert [line.split()[-1] for line in modes.splitlines()] == ["2"] * len(filtered), modes
     files = " ".join(f"/proc/{pid}/root/var/lib/written" for pid in read_only.values())
+    # It is meant to fail, and its messages are counted.
     refusals = machines.run(name, f"touch {files} 2>&1 || true")
     assert refusals.count("Read-only file system") == len(read_only), refusals
     print(f"{name}: system calls filtered for {', '.join(filtered)}; read-only for {', '.join(read_only)}")
@@ -183,6 +184,7 @@ def connects(machines: Machines, name: str, address: str, port: int, *, unit: st
     """Tell whether a host gets a connection, from among the processes of a unit or from one of its addresses."""
     join = f"echo $$ >/sys/fs/cgroup/system.slice/{unit}/cgroup.procs" if unit else "true"
     connect = f"import socket; socket.create_connection(({address!r}, {port}), 10, ({source!r}, 0)); print('connected')"
+    # A time-out is an answer. Any other error fails the assertion below.
     said = machines.run(name, f"{join} && {{ python3 -c {shlex.quote(connect)} 2>&1 || true; }}")
     assert said.endswith(("connected", "timed out")), said
     return said == "connected"
