@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # Loads a dump into an empty database, its MyISAM tables converted to InnoDB:
 #   ansible-playbook lvs.ha_web.database_import -e database=blog -e dump=blog.sql.gz
-# With -e import_overwrite=true the database need not be empty: all in it is dropped, once the dump has been read.
+# With -e import_overwrite=true the database need not be empty: all in it is saved to a file, and then replaced.
 ---
 - name: Validate the topology
   ansible.builtin.import_playbook: plays/database/topology.yml
@@ -19,4 +19,4 @@
         packages_installed: {}
         __mariadb_into: "{{ database | default('') | string }}"
         __mariadb_dump: "{{ dump | default('') }}"
-        __mariadb_first: "{{ 'drop' if import_overwrite | default(false) | bool else '' }}"
+        __mariadb_first: "{{ 'save' if import_overwrite | default(false) | bool else '' }}"

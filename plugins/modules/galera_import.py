@@ -25,9 +25,11 @@ options:
     type: str
     required: true
   first:
-    description: V(create) creates a database that is missing; V(drop) also drops all that is in it.
+    description:
+      - V(create) creates a database that is missing; V(drop) also drops all that is in it.
+      - V(save) dumps it to a file before it is dropped, and loads that again if MariaDB refuses the dump.
     type: str
-    choices: [create, drop]
+    choices: [create, drop, save]
 attributes:
   check_mode:
     description: Reads the dump, and loads nothing.
@@ -65,21 +67,22 @@ def main() -> None:
         {
             "path": {"type": "path", "required": True},
             "database": {"type": "str", "required": True},
-            "first": {"type": "str", "choices": ["create", "drop"]},
+            "first": {"type": "str", "choices": ["create", "drop", "save"]},
         },
         supports_check_mode=True,
     )
     path, database, first = (module.params[key] for key in ("path", "database", "first"))
     try:
         summary = importer.check(path, database, first)
-        if first and not module.check_mode:
-            importer.prepare(database, first)
-        if not module.check_mode:
-            importer.load(path, database, summary)
+        saved = [] if module.check_mode else importer.run(path, database, first, summary)
         keyless = [one for one in state.tables()["keyless"] if one.startswith(f"{database}.")]
     except GaleraError as error:
         module.fail_json(msg=str(error))
-    lists = {"converted to InnoDB": summary.converted, "without a primary key, so slow to replicate": keyless}
+    lists = {
+        "converted to InnoDB": summary.converted,
+        "without a primary key, so slow to replicate": keyless,
+        "what it had before is on this host in": saved,
+    }
     lines = [f"{words}: {', '.join(names)}" for words, names in lists.items() if names]
     module.exit_json(changed=True, report=[f"{database}: {len(summary.tables)} tables", *lines])
 

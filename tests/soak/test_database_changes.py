@@ -158,6 +158,12 @@ def test_import(site: Site, tmp_path: Path) -> None:
         look = "SET NAMES utf8mb4; SELECT body FROM old.posts; SELECT * FROM old.latest"
         assert site.database.sql(member, look) == [["ENGINE=MyISAM"], ["Grüße"], ["2"]]
     assert "is not empty" in site.refused("database_import", database="old", dump=str(dump))
+    again = {"database": "old", "dump": str(dump), "import_overwrite": "true"}
+    assert "/var/backups/ha-web/old-" in site.run("database_import", **again)
+    dump.write_text("CREATE TABLE posts (id NOTYPE);\n")
+    assert "The former tables are back" in site.refused("database_import", **again)
+    for member in site.database.members:
+        assert site.database.sql(member, look) == [["ENGINE=MyISAM"], ["Grüße"], ["2"]]
 
 
 def test_removed_lines_drop_the_user_and_keep_the_database(site: Site) -> None:

@@ -10,14 +10,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import IO, cast
 
-from .._galera.sql import literal
+from .._galera.sql import DUMP_OPTIONS, literal
 from .model import BackupError
 from .restic import Restic
-
-_DUMP = (
-    *("--single-transaction", "--routines", "--events", "--hex-blob", "--no-tablespaces", "--skip-dump-date"),
-    "--max-allowed-packet=1G",
-)
 
 
 def _client(restic: Restic, program: str) -> list[str]:
@@ -45,7 +40,7 @@ def tables(restic: Restic, name: str) -> int | None:
 @contextmanager
 def dump(restic: Restic, name: str) -> Iterator[IO[bytes]]:
     """Yield a dump of one moment. Whether it was whole is known when it has been read."""
-    command = [*_client(restic, "mariadb-dump"), *_DUMP, "--", name]
+    command = [*_client(restic, "mariadb-dump"), *DUMP_OPTIONS, "--", name]
     with tempfile.TemporaryFile(dir="/dev/shm") as errors:
         with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors) as process:
             try:

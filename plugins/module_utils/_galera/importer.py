@@ -4,15 +4,20 @@
 
 from __future__ import annotations
 
+import gzip
 import os
+import shutil
 import subprocess
 import tempfile
+import time
 from collections import deque
 from contextlib import suppress
+from typing import IO, cast
 
+from .._atomic_write import flush, make_folder
 from . import dump, state
-from .layout import IMPORT_USER
-from .sql import CLIENT, GaleraError, account, identifier, literal, pattern, query
+from .layout import IMPORT_USER, OVERWRITTEN
+from .sql import CLIENT, DUMP_OPTIONS, DUMPER, GaleraError, account, identifier, literal, pattern, query
 
 
 def _tables(database: str) -> list[list[str]]:
@@ -22,20 +27,20 @@ def _tables(database: str) -> list[list[str]]:
 
 
 def check(path: str, database: str, first: str = "") -> dump.Summary:
-    """Read the whole dump before anything is loaded. ``first`` is what ``prepare`` will do."""
-    if not first and not query(f"SHOW DATABASES LIKE '{pattern(database)}'"):
+    """Read the whole dump before anything is loaded. ``first`` is what will be done before that."""
+    if first not in ("create", "drop") and not query(f"SHOW DATABASES LIKE '{pattern(database)}'"):
         raise GaleraError(f"The database {database} does not exist yet. Run site.yml first.")
-    if first != "drop" and (tables := _tables(database)):
+    if first not in ("drop", "save") and (tables := _tables(database)):
         raise GaleraError(
             f"The database {database} is not empty: it has {len(tables)} tables, such as {tables[0][0]}."
-            " Nothing was imported. Declare another database for the dump, or drop them with -e import_overwrite=true."
+            " Nothing was imported. Declare another database for the dump, or replace them: -e import_overwrite=true."
         )
     summary = dump.Summary()
     deque(dump.converted(dump.lines(path), summary), 0)
     return summary
 
 
-def prepare(database: str, first: str) -> None:
+def _prepare(database: str, first: str) -> None:
     """Create a database that is missing, or drop all in one. Its collation and its grants stay."""
     name, where = identifier(database), f"schema_name = {literal(database)}"
     found = query(f"SELECT default_collation_name FROM information_schema.schemata WHERE {where}")
@@ -45,7 +50,56 @@ def prepare(database: str, first: str) -> None:
         query(f"DROP DATABASE {name}; CREATE DATABASE {name} COLLATE {identifier(found[0][0])}")
 
 
-def load(path: str, database: str, summary: dump.Summary) -> None:
+def run(path: str, database: str, first: str, summary: dump.Summary) -> list[str]:
+    """Load a dump that ``check`` has read. Return the file in which the former tables were saved, if any."""
+    if first == "save" and _tables(database):
+        return [_overwrite(path, database, summary)]
+    if first in ("create", "drop"):
+        _prepare(database, first)
+    _load(path, database, summary)
+    return []
+
+
+def _overwrite(path: str, database: str, summary: dump.Summary) -> str:
+    saved = _save(database)
+    try:
+        _prepare(database, "drop")
+        _load(path, database, summary)
+    except GaleraError as error:
+        try:
+            _load(saved, database, check(saved, database, "save"))
+        except GaleraError as another:
+            raise GaleraError(f"{error}\nThe former tables are in {saved}, and are NOT back. {another}") from error
+        raise GaleraError(f"{error}\nThe former tables are back, from {saved}.") from error
+    return saved
+
+
+def _save(database: str) -> str:
+    saved = f"{OVERWRITTEN}/{database}-{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())}.sql.gz"
+    try:
+        make_folder(OVERWRITTEN, 0o700)
+        with tempfile.NamedTemporaryFile(dir=OVERWRITTEN, prefix=".") as file:
+            _dump(database, file.name)
+            flush(file.name)
+            os.link(file.name, saved)
+        flush(OVERWRITTEN)
+    except (OSError, GaleraError) as error:
+        remedy = "Mend that, or drop its tables yourself."
+        raise GaleraError(f"Nothing was imported: {database} cannot be saved in {saved}. {error}\n{remedy}") from error
+    return saved
+
+
+def _dump(database: str, path: str) -> None:
+    command = [*DUMPER, *DUMP_OPTIONS, "--", database]
+    with tempfile.TemporaryFile() as errors, gzip.open(path, "wb", compresslevel=1) as packed:
+        with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors) as client:
+            shutil.copyfileobj(cast("IO[bytes]", client.stdout), packed)
+        errors.seek(0)
+        if client.returncode:
+            raise GaleraError(errors.read().decode(errors="replace").strip()[-500:])
+
+
+def _load(path: str, database: str, summary: dump.Summary) -> None:
     """Its user stays, locked: views, triggers and routines of the dump run with its rights."""
     user = account(f"{IMPORT_USER}_{database}", "localhost")
     password = os.urandom(16).hex()

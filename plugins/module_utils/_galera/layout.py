@@ -27,6 +27,8 @@ FIGURES = f"{RUN}/database.prom"
 # The addresses that may connect.
 FILTER = f"{FOLDER}/filter.nft"
 ARBITRATOR = "/etc/ha-web-garbd"
+# What an import has replaced. It is the user's, and nothing here deletes it.
+OVERWRITTEN = "/var/backups/ha-web"
 
 # The collection's own database, and the user as which members ask each other.
 OWN_DATABASE = "ha_web"

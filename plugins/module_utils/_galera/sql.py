@@ -8,7 +8,14 @@ import subprocess
 
 from .layout import SOCKET
 
-CLIENT = ("mariadb", "--no-defaults", f"--socket={SOCKET}", "--connect-timeout=5", "--default-character-set=utf8mb4")
+_LOCAL = ("--no-defaults", f"--socket={SOCKET}", "--default-character-set=utf8mb4")
+CLIENT = ("mariadb", *_LOCAL, "--connect-timeout=5")
+DUMPER = ("mariadb-dump", *_LOCAL)
+# All of a database, as it was at one moment.
+DUMP_OPTIONS = (
+    *("--single-transaction", "--routines", "--events", "--hex-blob", "--no-tablespaces", "--skip-dump-date"),
+    "--max-allowed-packet=1G",
+)
 
 
 class GaleraError(Exception):

@@ -77,7 +77,19 @@ def program(server, *arguments):
     return subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, env=environment)
 
 
-def test_database_is_backed_up_proved_and_restored(server, monkeypatch):
+@pytest.fixture
+def imported(server, monkeypatch):
+    """Return a function that imports the server's file "dump" into shop."""
+    local = ("--no-defaults", f"--socket={server.settings.login['socket']}", "--default-character-set=utf8mb4")
+    for module in (sql, importer):
+        monkeypatch.setattr(module, "CLIENT", ("mariadb", *local))
+    monkeypatch.setattr(importer, "DUMPER", ("mariadb-dump", *local))
+    monkeypatch.setattr(importer, "OVERWRITTEN", str(server.root / "overwritten"))
+    path = str(server.root / "dump")
+    return lambda first: importer.run(path, "shop", first, importer.check(path, "shop", first))
+
+
+def test_database_is_backed_up_proved_and_restored(server, imported):
     server.sql(SHOP)
     before = server.sql(CONTENT)
     server.change(databases=["shop"])
@@ -94,15 +106,47 @@ def test_database_is_backed_up_proved_and_restored(server, monkeypatch):
     [item] = planned(server, database="shop").databases
     with opened(server.settings, locks=False) as restic:
         restore.dump(restic, item, str(server.root / "dump"))
-    client = ("mariadb", "--no-defaults", f"--socket={server.settings.login['socket']}")
-    for module in (sql, importer):
-        monkeypatch.setattr(module, "CLIENT", client)
     for first in ("create", "drop"):
-        summary = importer.check(str(server.root / "dump"), "shop", first)
-        importer.prepare("shop", first)
-        importer.load(str(server.root / "dump"), "shop", summary)
+        imported(first)
         assert server.sql(CONTENT) == before
         server.sql("CREATE TABLE shop.later (id INT); DELETE FROM shop.log")
+
+
+def test_import_saves_what_it_overwrites(server, imported):
+    server.sql(SHOP)
+    before = server.sql(CONTENT)
+    (server.root / "dump").write_text("CREATE TABLE new (id INT PRIMARY KEY);\n")
+    [saved] = imported("save")
+    assert server.sql("SHOW TABLES FROM shop").split() == ["new"]
+    assert os.stat(saved).st_mode & 0o077 == 0
+    shutil.copy(saved, server.root / "dump")
+    imported("drop")
+    assert server.sql(CONTENT) == before
+
+
+def test_import_into_an_empty_database_saves_nothing(server, imported):
+    (server.root / "dump").write_text("CREATE TABLE new (id INT PRIMARY KEY);\n")
+    assert imported("save") == []
+    assert server.sql("SHOW TABLES FROM shop").split() == ["new"]
+
+
+def test_refused_import_puts_the_tables_back(server, imported):
+    server.sql(SHOP)
+    before = server.sql(CONTENT)
+    (server.root / "dump").write_text("CREATE TABLE log (other INT);\nCREATE TABLE t (id NOTYPE);\n")
+    with pytest.raises(sql.GaleraError, match="The former tables are back"):
+        imported("save")
+    assert server.sql(CONTENT) == before
+
+
+def test_import_overwrites_nothing_that_it_cannot_save(server, imported):
+    server.sql("USE shop; CREATE TABLE a (id INT); CREATE TABLE b (id INT); CREATE VIEW v AS SELECT id FROM b")
+    server.sql("DROP TABLE shop.b")
+    (server.root / "dump").write_text("CREATE TABLE new (id INT);\n")
+    with pytest.raises(sql.GaleraError, match=r"(?s)Nothing was imported: shop cannot be saved.*shop\.v"):
+        imported("save")
+    assert server.sql("SHOW TABLES FROM shop").split() == ["a", "v"]
+    assert not os.listdir(server.root / "overwritten")
 
 
 def test_proof_finds_damaged_data(server):
