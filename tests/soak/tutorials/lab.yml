@@ -9,3 +9,5 @@ mariadb_suspect_timeout: 15
 ha_web_advert_interval: 2
 ha_web_virtual_services:
   - {name: web, ports: [80, 443], check: {interval: 3, timeout: 10}}
+# While restic starts on all three, sudo can take longer to ask than Ansible's 10 seconds.
+ansible_ssh_timeout: 60
