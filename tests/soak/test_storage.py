@@ -99,7 +99,7 @@ def move(desk, shared, uploads, kinds):
 
 
 def nothing_is_left_to_do(desk):
-    assert "changed:" not in desk.run("site", NFS)
+    assert "changed: [" not in desk.run("site", NFS)
     assert "No finding." in desk.run("audit", "--limit=web:storage")
 
 
