@@ -257,7 +257,9 @@ def test_document_root_on_a_filer(desk):
 
 
 def test_monitor_audit_and_site_tell_of_a_filer_that_is_gone(desk):
-    power_loss(desk, "filer")
+    # A container's NFS server of version 3 would call its dead rpcbind for five minutes.
+    desk.cluster.run("filer", "ip link set eth0 down && systemctl stop nfs-server")
+    desk.cluster.kill("filer")
     Desk(FOLDER).monitor_says("web2", "/srv/www is not mounted on web1, web2")
     assert "web2 /srv/www: not mounted" in desk.findings("--limit=web2")
     assert "goes on without storage" in desk.run("site", NFS, "--limit=web2")
