@@ -6,13 +6,11 @@ from __future__ import annotations
 
 import gzip
 import os
-import shutil
 import subprocess
 import tempfile
 import time
 from collections import deque
 from contextlib import suppress
-from typing import IO, cast
 
 from .._atomic_write import flush, make_folder
 from . import dump, state
@@ -93,7 +91,7 @@ def _dump(database: str, path: str) -> None:
     command = [*DUMPER, *DUMP_OPTIONS, "--", database]
     with tempfile.TemporaryFile() as errors, gzip.open(path, "wb", compresslevel=1) as packed:
         with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors) as client:
-            shutil.copyfileobj(cast("IO[bytes]", client.stdout), packed)
+            packed.writelines(client.stdout or ())
         errors.seek(0)
         if client.returncode:
             raise GaleraError(errors.read().decode(errors="replace").strip()[-500:])
