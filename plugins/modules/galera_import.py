@@ -2,13 +2,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Loads a dump into an empty database."""
+"""Loads a dump into a database."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: galera_import
-short_description: Load a dump into an empty database of a Galera cluster
+short_description: Load a dump into a database of a Galera cluster
 version_added: 0.5.0
 author:
   - The lvs.ha_web authors (@lvs)
@@ -21,7 +21,7 @@ options:
     type: path
     required: true
   database:
-    description: The database, which must have no table.
+    description: The database. It must have no table, unless O(first) is V(drop) or V(save).
     type: str
     required: true
   first:

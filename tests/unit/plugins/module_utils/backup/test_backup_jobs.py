@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import gzip
 import os
 import shutil
 import signal
@@ -137,6 +138,17 @@ def test_refused_import_puts_the_tables_back(server, imported):
     with pytest.raises(sql.GaleraError, match="The former tables are back"):
         imported("save")
     assert server.sql(CONTENT) == before
+
+
+def test_import_names_the_tables_that_it_cannot_put_back(server, imported):
+    server.sql("USE shop; CREATE TABLE a (id INT) ENGINE=MyISAM; INSERT INTO a VALUES (4711)")
+    server.sql("USE shop; CREATE TABLE merged (id INT) ENGINE=MERGE UNION=(a)")
+    (server.root / "dump").write_text("CREATE TABLE t (id NOTYPE);\n")
+    with pytest.raises(sql.GaleraError, match="and are NOT back") as refusal:
+        imported("save")
+    [saved] = (server.root / "overwritten").iterdir()
+    assert f"The former tables are in {saved}" in str(refusal.value)
+    assert b"(4711)" in gzip.decompress(saved.read_bytes())
 
 
 def test_import_overwrites_nothing_that_it_cannot_save(server, imported):
