@@ -84,9 +84,9 @@ class Browser:
         return title
 
     def upload(self, name: str) -> str:
-        """Return its path and its digest."""
-        content = b"%PDF-1.4\n" + os.urandom(200_000)
-        kind = {"Content-Type": "application/pdf", "Content-Disposition": f"attachment; filename={name}.pdf"}
+        """Return its path and its digest. It is an archive: a thumbnail would double the work."""
+        content = b"PK\5\6" + bytes(18) + os.urandom(200_000)
+        kind = {"Content-Type": "application/zip", "Content-Disposition": f"attachment; filename={name}.zip"}
         path = urllib.parse.urlsplit(self._rest("media", content, kind)["source_url"]).path
         return f"{path} {hashlib.sha256(content).hexdigest()}"
 

@@ -30,9 +30,9 @@ class Habits(NamedTuple):
     seconds: dict[str, int]
 
 
-# Sessions and locks need count.php in the site.
+# Sessions and locks need count.php in the site. More of WordPress would starve a member that joins.
 _OF_TESTS = Habits(
-    "blog.example.test", "private", {"download": 2, "session": 2, "flock": 2, "page": 6, "post": 10, "upload": 10}
+    "blog.example.test", "private", {"download": 2, "session": 2, "flock": 2, "page": 12, "post": 20, "upload": 20}
 )
 
 
