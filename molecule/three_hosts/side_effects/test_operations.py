@@ -147,6 +147,8 @@ def test_monitor_blames_the_database_for_failing_pages(cluster: Cluster, box: Ma
         cause = ("no_writer", {"pages_failing", "tasks_stalled"})
         monitor.wait_until("one cause", lambda seen: causes(seen) == [cause], 90)
         assert "- Pages of blog fail" in box.expect("Critical: The database has no writer")
+    # Pages that work cost more. Beside members that join, they would keep exporters from answering.
+    with Load(cluster, "/", rate=0.1, longest=900):
         for host in cluster.web:
             cluster.run(host, "systemctl start --no-block mariadb")
         box.expect("Resolved: The database has no writer", 400)
