@@ -118,7 +118,7 @@ def test_monitor_says_when_the_next_loss_is_one_too_many(cluster: Cluster, box: 
     photograph(monitor, "", "monitor-cause")
     cluster.power_on("host3")
     monitor.wait_until("no finding", lambda seen: not seen["findings"], 400)
-    box.expect("Resolved: host3 does not answer")
+    box.wait_for("Resolved: host3 does not answer")
 
 
 @pytest.mark.usefixtures("box")
@@ -151,6 +151,6 @@ def test_monitor_blames_the_database_for_failing_pages(cluster: Cluster, box: Ma
     with Load(cluster, "/", rate=0.1, longest=900):
         for host in cluster.web:
             cluster.run(host, "systemctl start --no-block mariadb")
-        box.expect("Resolved: The database has no writer", 400)
+        box.wait_for("Resolved: The database has no writer")
         photograph(monitor, "site/blog", "monitor-site")
     wait_until_whole(cluster)

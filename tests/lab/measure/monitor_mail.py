@@ -45,3 +45,7 @@ class Mailbox:
         [mail] = wait_for(f"the mail {subject}", self.take, seconds, every=2)
         assert subject in mail["Subject"], mail["Subject"]
         return quopri.decodestring(str(mail.get_payload()).encode()).decode()
+
+    def wait_for(self, subject: str, seconds: float = 400) -> None:
+        """Wait for such a mail among others. Members that are slow to join have mails of their own."""
+        wait_for(f"the mail {subject}", lambda: any(subject in one["Subject"] for one in self.take()), seconds, every=2)
