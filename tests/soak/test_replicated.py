@@ -124,6 +124,10 @@ def test_shares_and_settings_change(site: EditedSite) -> None:
         "www-data:751",
         "www-data:755",
     ]
+    # A watcher that misses a share takes its server out of the pool.
+    since = "systemctl show --value --property={}TimestampMonotonic {}"
+    mounted = site.cluster.run("web1", since.format("ActiveEnter", "/srv/ha-web/media.v2"))
+    assert 0 < int(mounted) < int(site.cluster.run("web1", since.format("InactiveExit", "ha-web-storage")))
     site.cluster.run("web1", "echo kept >/srv/ha-web/media.v2/file")
     site.variables["ha_web_shares"] = [{"name": "shared", "mount_options": ["log-level=WARNING"]}]
     site.run("site", NFS)

@@ -68,6 +68,11 @@ __nfs_steps:
     - template: {src: share.mount.j2, dest: "/etc/systemd/system/{item[unit]}"}
       each: "{{ __nfs_client.mounts }}"
       read_by: "{item[unit]}"
+  # Before the watcher, which would miss them and take this host out of the pool.
+  new_mounts:
+    - systemd_service: {name: "{item}", state: started}
+      each: "{{ __nfs_client.mounts | selectattr('replicated') | map(attribute='unit')
+        | reject('in', __nfs_host.units | default([])) }}"
   watcher:
     - file: {path: "{{ __nfs_programs }}", state: directory}
     - template: {src: watch-storage.j2, dest: "{{ __nfs_programs }}/watch-storage", mode: "0755"}
@@ -79,7 +84,7 @@ __nfs_steps:
       when: "{{ not __nfs_mounts_any }}"
     - *stop_version3
     - systemd_service: {name: ha-web-storage, state: started, enabled: true}
-__nfs_client_steps: "{{ __nfs_steps.packages + __nfs_steps.units + __nfs_steps.watcher }}"
+__nfs_client_steps: "{{ __nfs_steps.packages + __nfs_steps.units + __nfs_steps.new_mounts + __nfs_steps.watcher }}"
 __nfs_declared_steps: "{{ (__nfs_steps.server if nfs_exports else []) + (__nfs_client_steps if nfs_mounts else []) }}"
 __nfs_role:
   name: nfs
