@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
@@ -99,7 +100,9 @@ def test_five_members_survive_the_loss_of_two(site: Site) -> None:
     database = site.database
     victims = [*database.holders(), "db5"]
     with site.writing(RESUMES_S) as writes:
-        lost_at = max(site.cluster.unplug(one) for one in victims)
+        # At once: the time between two losses would add to the gap.
+        with ThreadPoolExecutor() as pool:
+            lost_at = max(pool.map(site.cluster.unplug, victims))
         writes.wait_until_written(lost_at, 60, without=victims[0])
         for one in victims:
             site.cluster.power_cycle(one)
