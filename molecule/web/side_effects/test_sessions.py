@@ -196,15 +196,11 @@ def test_local_sessions_stay_where_they_are(cluster: Cluster) -> None:
     moved(cluster, "redis")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     ("tag", "variables", "words"),
     [
-        pytest.param(
-            "apache",
-            {"apache_virtual_hosts": [{"name": "example", "raw": ["Nonsense on"]}]},
-            "Nonsense",
-            marks=pytest.mark.soak,
-        ),
+        ("apache", {"apache_virtual_hosts": [{"name": "example", "raw": ["Nonsense on"]}]}, "Nonsense"),
         (
             "php",
             {"php_pools": [{"name": "www", "settings": {"rlimit_files": "many"}}, {"name": "api"}, {"name": "blog"}]},
