@@ -305,3 +305,11 @@ def test_short_life_has_short_pauses() -> None:
 )
 def test_cause_is_one_line(said: str, cause: str) -> None:
     assert authority.cause(said).startswith(cause)
+
+
+def test_retired_server_keeps_no_unit() -> None:
+    role = VARIABLES.parents[1]
+    units = {file.stem for kind in ("service", "timer") for file in role.glob(f"templates/*.{kind}.j2")}
+    steps = yaml.safe_load((role / "tasks/retire.yml").read_text())[0]["lvs.ha_web.ensure"]["steps"]
+    removed = {step["file"]["path"].format(item=item) for step in steps if "file" in step for item in step["each"]}
+    assert units and {f"/etc/systemd/system/{unit}" for unit in units} <= removed
