@@ -147,7 +147,7 @@ soak: venv ## repeats, long runs and variants, in parts of about an hour: make s
 test: venv ## all that must pass before a merge
 	@echo "unit tests and the engine's life, beside each other; each is shown when it has ended"
 	@$(MAKE) --no-print-directory --jobs=2 --output-sync=target unit engine-test
-	@$(LAB) lanes $(addprefix --without=,database forwarding pair roles) $(filter-out unit engine-test docs,$(WITH_ENGINE) $(QUICK))
+	@$(LAB) lanes $(addprefix --without=,database forwarding ipvs pair roles web) $(filter-out unit engine-test docs,$(WITH_ENGINE) $(QUICK))
 
 jobs: venv ## as JSON, what the workflows run: the checks, all scenarios, all parts of soak
 	@$(LAB) jobs "$(QUICK)" "$(WITH_ENGINE)"

@@ -169,7 +169,6 @@ def test_search(page: Page) -> None:
     assert scripts(page) > 50
 
 
-@pytest.mark.soak
 def test_sort_and_page(page: Page) -> None:
     # Only the order of names stands still while the page itself is served.
     page.get_by_role("link", name="Script", exact=True).click()
@@ -208,7 +207,6 @@ def test_one_node_is_cleared(page: Page, web_nodes: list[str], pictures: Path) -
     assert scripts(page) > 50
 
 
-@pytest.mark.soak
 def test_all_nodes_are_cleared(page: Page, web_nodes: list[str]) -> None:
     before = {node: restarts(page, node) for node in web_nodes}
     clear(page, f"Empty the caches of all {len(web_nodes)} web nodes", "Clear all")

@@ -14,7 +14,7 @@ import pytest
 from lab import playbook
 from lab.cluster import Cluster
 from lab.report import wait_for
-from lab.settings import REPO
+from lab.settings import REPO, SOAK
 
 SITE = REPO / "playbooks/site.yml"
 RENEW = REPO / "molecule/web/renew.yml"
@@ -78,7 +78,6 @@ def configuration(cluster: Cluster) -> str:
     return cluster.run(NODE, "sha256sum /etc/nginx/nginx.conf; pgrep -x nginx; ls /etc/nginx/tls")
 
 
-@pytest.mark.soak
 def test_certificate_is_renewed_without_a_failed_request(cluster: Cluster) -> None:
     before = cluster.run(NODE, "ls /etc/nginx/tls").split()
     with asking(cluster) as result:
@@ -93,7 +92,8 @@ def test_certificate_is_renewed_without_a_failed_request(cluster: Cluster) -> No
     # Of two sites.
     assert (len(before), len(after)) == (2, 2)
     assert not set(before) & set(after)
-    assert not changed(cluster)
+    if SOAK:
+        assert not changed(cluster)
 
 
 @pytest.mark.parametrize(

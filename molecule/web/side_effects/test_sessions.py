@@ -196,11 +196,15 @@ def test_local_sessions_stay_where_they_are(cluster: Cluster) -> None:
     moved(cluster, "redis")
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("tag", "variables", "words"),
     [
-        ("apache", {"apache_virtual_hosts": [{"name": "example", "raw": ["Nonsense on"]}]}, "Nonsense"),
+        pytest.param(
+            "apache",
+            {"apache_virtual_hosts": [{"name": "example", "raw": ["Nonsense on"]}]},
+            "Nonsense",
+            marks=pytest.mark.soak,
+        ),
         (
             "php",
             {"php_pools": [{"name": "www", "settings": {"rlimit_files": "many"}}, {"name": "api"}, {"name": "blog"}]},

@@ -24,9 +24,8 @@ NEWCOMER = "web4"
 BLOG = "blog.example.test"
 RELEASE = "readlink /srv/applications/blog/current"
 # Files at a lower rate, for pages with a session leave little of the engine's one processor, which also runs the
-# playbook, in eight nodes at once. Outside soaks the load is light, which shortens the run.
-MIX = Mix(rate=30 if SOAK else 6, kept=3, kept_path="/", interval=1 if SOAK else 3, downloads=12 if SOAK else 4)
-PAGES_PER_S = 0.3 if SOAK else 0.1
+# playbook, in eight nodes at once.
+MIX = Mix(rate=30 if SOAK else 15, kept=3, kept_path="/", interval=1, downloads=12)
 LEFT = (
     "ls -d /etc/systemd/system/ha-web-* /etc/systemd/system/*/ha-web-* /etc/sysctl.d/*ha-web* /usr/local/lib/ha-web"
     " /etc/ha-web-firewall.nft 2>/dev/null;"
@@ -60,7 +59,7 @@ def converge(cluster: Cluster, inventory: Path, leaver: str) -> Seen:
         cluster.run(node, f"curl --silent --fail --max-time {COLD_PAGE_S} --header 'Host: {BLOG}' http://127.0.0.1/")
     with (
         Clients(cluster, MIX) as clients,
-        Load(cluster, "/", PAGES_PER_S, COLD_PAGE_S, host=BLOG, longest=MIX.longest) as readers,
+        Load(cluster, "/", 0.3, COLD_PAGE_S, host=BLOG, longest=MIX.longest) as readers,
     ):
         with ThreadPoolExecutor(1) as background:
             run = background.submit(playbook.changes, cluster.engine, inventory, SITE, "--forks=2")
