@@ -86,10 +86,10 @@ $(DOCS)/complete: tests/docsite/requirements.txt | venv
 lint: venv ## ansible-lint, yamllint, ruff, mypy, spelling, licences, changelog, specs = defaults, READMEs
 	@.venv/bin/python tests/lint.py
 
-unit: venv ## the pure parts (a minute or two)
+unit: venv ## the pure parts (5 minutes)
 	@.venv/bin/python -m pytest --numprocesses=auto tests/unit $(addprefix --ignore=,$(PAGE_TESTS))
 
-page-test: venv ## the monitor's page in a browser, its alerts in promtool (a minute)
+page-test: venv ## the monitor's page in a browser, its alerts in promtool (3 minutes)
 	@.venv/bin/python -m pytest $(PAGE_TESTS)
 
 sanity: venv ## ansible-test's checks that need nothing but Python

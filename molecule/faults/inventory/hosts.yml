@@ -38,13 +38,10 @@ all:
     lab_image: stack
     # The image holds the packages: no need to look for newer ones.
     packages_cache_valid_time: 31536000
-    # One of each kind, besides side_effects/test_failover.py; `make soak PART=faults` injects all, several times.
+    # The hardest of their kinds, besides side_effects/test_failover.py; `make soak PART=faults` injects all, several times.
     lab_faults:
       - keepalived-kill
-      - keepalived-stop
       - keepalived-frozen
       - directors-parted
-      - web-server-stop
       - web-server-hangs
       - all-web-servers-stop
-      - bad-configuration
