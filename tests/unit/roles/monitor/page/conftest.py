@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -67,7 +68,9 @@ def look(
         pages.append(page)
         page.set_default_timeout(PATIENCE_MS)
         if clock:
-            page.clock.install()
+            # It stands still between two turns, however slow the browser is.
+            page.clock.install(time=time.time() - 3600)
+            page.clock.pause_at(time.time())
         page.set_viewport_size({"width": width, "height": 900})
         page.on("console", lambda said: complaints.append(said.text) if said.type in ("error", "warning") else None)
         page.on("pageerror", lambda error: complaints.append(str(error)))

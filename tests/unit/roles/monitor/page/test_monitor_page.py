@@ -12,6 +12,7 @@ from urllib.parse import quote
 import pytest
 from ha_web_monitor.view import Seen
 from ha_web_scheduler.metrics import Report
+from lab.report import wait_for
 from lab.settings import BUILD
 from playwright.sync_api import Page, expect
 from unit.roles.monitor.page import monitor_states as states
@@ -32,6 +33,13 @@ HOSTILE = "<img src=x onerror=document.title='hacked'>\"'&</td>"
 
 def row(page: Page, name: str) -> str:
     return page.locator(f"#main tr[data-key='{name}']").first.inner_text()
+
+
+def repeat_last_state(page: Page, monitor: Monitor) -> None:
+    """Let no newer state come, and wait until the page has read all that were under way."""
+    last = {**monitor.news(), "node": "the-last"}
+    monitor.news = lambda: last  # type: ignore[method-assign]
+    expect(page.get_by_role("banner")).to_contain_text("served by the-last")
 
 
 def node(page: Page, key: str) -> str:
@@ -170,8 +178,8 @@ def test_an_old_writer_is_forgotten(look: Look, monitor: Monitor, tmp_path: Path
     monitor.state = with_database(tmp_path)
     page = look(clock=True)
     expect(page.locator(".whole dd")).to_have_text(["192.0.2.110", "db1", "5 of 5"])
+    repeat_last_state(page, monitor)
     monitor.stream, monitor.silent = "silent", True
-    page.wait_for_timeout(600)
     page.clock.run_for(11_500)
     expect(page.locator(".whole dd")).to_have_text(["192.0.2.110", "unknown", "unknown"])
     assert "is-unknown" in node(page, "database db1")
@@ -241,9 +249,9 @@ def test_many_servers_are_drawn_as_one(look: Look, monitor: Monitor) -> None:
 def test_old_data_says_so(look: Look, monitor: Monitor, how: str, expected: list[str]) -> None:
     expected += ["503", "ERR_"]
     page = look(clock=True)
-    expect(page.locator("body")).to_have_attribute("data-data", "fresh")
+    repeat_last_state(page, monitor)
     monitor.stream, monitor.silent = how, True
-    page.clock.run_for(5_500)
+    page.clock.run_for(6_000)
     if how == "silent":
         expect(page.locator("body")).to_have_attribute("data-data", "stale")
         expect(page.locator("#verdict")).to_contain_text(re.compile(r"No data for [5-7] s: what you see is old"))
@@ -255,12 +263,14 @@ def test_old_data_says_so(look: Look, monitor: Monitor, how: str, expected: list
     assert page.title().startswith("unknown")
     assert "42" not in row(page, "web2")
     assert "is-unknown" in node(page, "director lvs1")
+    del monitor.news
     monitor.stream, monitor.silent = "on", False
-    for _time in range(20):
+
+    def is_fresh_later() -> bool:
         page.clock.run_for(2_000)
-        page.wait_for_timeout(100)
-        if page.locator("body").get_attribute("data-data") == "fresh":
-            break
+        return page.locator("body").get_attribute("data-data") == "fresh"
+
+    wait_for("fresh data", is_fresh_later, 60)
     expect(page.locator("#verdict")).to_contain_text("All is well")
     assert "42" in row(page, "web2")
 
@@ -276,10 +286,8 @@ def test_without_a_stream_it_asks(look: Look, monitor: Monitor, expected: list[s
 def test_a_state_that_repeats_grows_old(look: Look, monitor: Monitor) -> None:
     page = look(clock=True)
     expect(page.locator("body")).to_have_attribute("data-data", "fresh")
-    stuck = monitor.news()
-    monitor.news = lambda: stuck  # type: ignore[method-assign]
-    page.wait_for_timeout(600)
-    page.clock.run_for(5_500)
+    repeat_last_state(page, monitor)
+    page.clock.run_for(6_000)
     expect(page.locator("body")).to_have_attribute("data-data", "stale")
 
 
