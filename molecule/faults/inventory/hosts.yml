@@ -38,7 +38,7 @@ all:
     lab_image: stack
     # The image holds the packages: no need to look for newer ones.
     packages_cache_valid_time: 31536000
-    # The hardest of their kinds, besides side_effects/test_failover.py; `make soak PART=faults` injects all, several times.
+    # Besides side_effects/test_failover.py; `make soak PART=faults` injects all, several times.
     lab_faults:
       - keepalived-kill
       - keepalived-frozen
