@@ -19,7 +19,7 @@ from pathlib import Path
 
 from .engine.engine import Engine
 from .report import LabError
-from .settings import BUILD, RELEASES, REPO
+from .settings import BUILD, LOGIN_TIMEOUT_S, RELEASES, REPO
 
 _ERROR = re.compile(r"^\[ERROR\]: (.*)$", re.MULTILINE)
 _RECAP = re.compile(r"^(\S+) +: ok=\d+ +changed=(\d+) ", re.MULTILINE)
@@ -37,8 +37,7 @@ def environment(engine: Engine) -> dict[str, str]:
         "ANSIBLE_DISPLAY_SKIPPED_HOSTS": "true",
         # All nodes at once: a task waits for the engine more than for this machine.
         "ANSIBLE_FORKS": "10",
-        # A node under load needs more than the usual 10 s to start Python in.
-        "ANSIBLE_TIMEOUT": "60",
+        "ANSIBLE_TIMEOUT": str(LOGIN_TIMEOUT_S),
         "HA_WEB_RELEASE": " ".join(RELEASES),
         "MOLECULE_GLOB": "molecule/*/molecule.yml",
         "PYTHONPATH": str(REPO / "tests"),
@@ -110,13 +109,18 @@ def output(engine: Engine, inventory: Path, playbook: Path | str, *arguments: st
     """Run a playbook and return its output; ``settings`` are further ones of Ansible's environment.
 
     Raises:
-        LabError: it failed. The first line, which is all that a summary shows, has Ansible's last error.
+        LabError: it failed.
     """
     done = _captured(engine, inventory, playbook, arguments, **settings)
     if done.returncode:
-        error = "".join(_ERROR.findall(done.stdout)[-1:])
-        raise LabError(f"{playbook} failed: {error}\nArguments: {' '.join(arguments)}\n{done.stdout}")
+        raise failure(playbook, arguments, done.stdout)
     return done.stdout
+
+
+def failure(playbook: Path | str, arguments: Sequence[str], said: str) -> LabError:
+    """Return the error of a failed run. Its first line, which is all that a summary shows, has Ansible's last error."""
+    error = "".join(_ERROR.findall(said)[-1:])
+    return LabError(f"{playbook} failed: {error}\nArguments: {' '.join(arguments)}\n{said}")
 
 
 def recap(said: str) -> dict[str, int]:

@@ -42,6 +42,8 @@ GUEST_MEMORY_MIB = (3072, int(os.environ.get("HA_WEB_MEMORY", "8192")))  # least
 ENGINE_NICENESS = -10
 # The one core that it runs on; empty: uml.pin chooses.
 ENGINE_CORE = os.environ.get("HA_WEB_CORE", "")
+# Nodes share that core. Under load they need more than Ansible's 10 s to log in and to start sudo or Python.
+LOGIN_TIMEOUT_S = 60
 
 # The lab's own network namespace; nothing of this is routed on the machine itself.
 NETNS = NAME

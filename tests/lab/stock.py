@@ -19,8 +19,8 @@ from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
 from .cluster import Cluster
-from .report import LabError
-from .settings import NETNS
+from .playbook import failure
+from .settings import LOGIN_TIMEOUT_S, NETNS
 from .tools import galaxy
 
 USER = "admin"
@@ -74,6 +74,7 @@ class Controller:
             "ansible_user": USER,
             "ansible_private_key_file": str(key),
             "ansible_ssh_common_args": f"-o UserKnownHostsFile={known_hosts}",
+            "ansible_ssh_timeout": LOGIN_TIMEOUT_S,
             "ansible_become": True,
             "ansible_become_password": password,
             "ansible_python_interpreter": "/usr/bin/python3",
@@ -112,7 +113,7 @@ class Controller:
         """
         ran = self.attempt(playbook, *arguments, **settings)
         if ran.code:
-            raise LabError(f"{playbook} {' '.join(arguments)} failed:\n{ran.said}")
+            raise failure(playbook, arguments, ran.said)
         return ran
 
 
