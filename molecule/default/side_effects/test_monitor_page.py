@@ -6,13 +6,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import pytest
 from lab.cluster import Cluster
 from lab.measure.clients import Clients, Mix
 from lab.measure.monitor import Monitor
 from lab.measure.monitor_page import SECONDS, View, confirm, weights
 from lab.report import wait_for
-from playwright.sync_api import Browser, Error, expect
+from playwright.sync_api import Browser, expect
 
 
 def restarts(cluster: Cluster, node: str) -> int:
@@ -24,8 +23,9 @@ def restarts(cluster: Cluster, node: str) -> int:
 
 def test_no_page_without_login(browser: Browser, monitor: Monitor) -> None:
     context = browser.new_context(ignore_https_errors=True)
-    with pytest.raises(Error, match="ERR_INVALID_AUTH_CREDENTIALS"):
-        context.new_page().goto(monitor.origin)
+    page = context.new_page()
+    assert page.goto(monitor.origin).status == 401
+    expect(page.locator("#verdict")).to_have_count(0)
     context.close()
 
 

@@ -65,6 +65,7 @@ def look(
         ignore_https_errors=True,
         http_credentials={"username": operator[0], "password": operator[1]},
         viewport={"width": 1440, "height": 1000},
+        reduced_motion="reduce",
     )
     page = context.new_page()
     complaints: list[str] = []

@@ -14,7 +14,8 @@ from playwright.sync_api import Browser, sync_playwright
 
 from ..settings import NETNS
 
-_PROGRAM = "/usr/bin/chromium"
+# It opens a page for a third of the processor time that the whole browser takes.
+PROGRAM = "/usr/bin/chromium-headless-shell"
 
 
 @contextmanager
@@ -24,7 +25,7 @@ def chromium(hosts: Mapping[str, str]) -> Iterator[Browser]:
         program = Path(folder, "chromium")
         # With an engine of the machine's own its nodes are reached from anywhere.
         inside = ["ip", "netns", "exec", NETNS] if Path("/run/netns", NETNS).exists() else []
-        program.write_text(f'#!/bin/sh\nexec {shlex.join([*inside, _PROGRAM])} "$@"\n', encoding="utf-8")
+        program.write_text(f'#!/bin/sh\nexec {shlex.join([*inside, PROGRAM])} "$@"\n', encoding="utf-8")
         program.chmod(0o755)
         rules = [*(f"MAP {host} {address}" for host, address in hosts.items()), "MAP * ~NOTFOUND"]
         browser = playwright.chromium.launch(

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 import pytest
+from lab.tools.browser import PROGRAM
 from playwright.sync_api import Browser, BrowserContext, Page, expect, sync_playwright
 from unit.roles.monitor.page.looking import Look
 from unit.roles.monitor.page.monitor_server import Monitor, serving
@@ -22,7 +23,7 @@ expect.set_options(timeout=PATIENCE_MS)
 def browser() -> Iterator[Browser]:
     with sync_playwright() as playwright:
         # Root has no use for the sandbox.
-        found = playwright.chromium.launch(executable_path="/usr/bin/chromium", args=["--no-sandbox"])
+        found = playwright.chromium.launch(executable_path=PROGRAM, args=["--no-sandbox"])
         yield found
         found.close()
 
@@ -60,6 +61,8 @@ def look(
     pages: list[Page] = []
 
     def open_page(view: str = "", width: int = 1280, *, clock: bool = False, **options: Any) -> Page:
+        # Without a GPU, the animated flow takes half a core.
+        options.setdefault("reduced_motion", "reduce")
         # A clock that the test turns is that of all pages of its context.
         key = f"{clock} {options}"
         if key not in contexts:

@@ -185,10 +185,10 @@ def test_an_old_writer_is_forgotten(look: Look, monitor: Monitor, tmp_path: Path
     assert "is-unknown" in node(page, "database db1")
 
 
-def test_no_flow_moves_where_motion_is_unwanted(look: Look) -> None:
+@pytest.mark.parametrize(("preference", "animation"), [("no-preference", "flow"), ("reduce", "none")])
+def test_flow_moves_unless_motion_is_unwanted(look: Look, preference: str, animation: str) -> None:
     moves = "[...document.querySelectorAll('.pulse')].map((one) => getComputedStyle(one).animationName)"
-    assert set(look(reduced_motion="no-preference").evaluate(moves)) == {"flow"}
-    assert set(look(reduced_motion="reduce").evaluate(moves)) == {"none"}
+    assert set(look(reduced_motion=preference).evaluate(moves)) == {animation}
 
 
 def test_red_comes_first(look: Look, monitor: Monitor) -> None:
