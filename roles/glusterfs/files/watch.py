@@ -63,12 +63,15 @@ def pending(brick: Path) -> set[str]:
     return set()
 
 
-def runs(volume: str) -> bool:
-    for file in Path("/run/gluster/vols", volume).glob("*.pid"):
+def brick_pids(volume: str = "*") -> set[int]:
+    """Of the bricks that run."""
+    pids = set()
+    for file in glob.glob(f"/run/gluster/vols/{volume}/*.pid"):
         with suppress(OSError, ValueError):
-            if b"--brick-name" in Path(f"/proc/{int(file.read_bytes())}/cmdline").read_bytes():
-                return True
-    return False
+            pid = int(Path(file).read_bytes())
+            if b"--brick-name" in Path(f"/proc/{pid}/cmdline").read_bytes():
+                pids.add(pid)
+    return pids
 
 
 class Volume:
@@ -83,7 +86,7 @@ class Volume:
     def look(self, address: str) -> dict[str, Any]:
         info = pairs(self._folder / "info")
         brick = Path(pairs(next(self._folder.glob(f"bricks/{address}:*")))["path"])
-        up = runs(self._name)
+        up = bool(brick_pids(self._name))
         self._keep_running(up or info["status"] != "1" or not (brick / ".glusterfs").is_dir())
         self._follow_healing(pending(brick))
         disk = os.statvfs(brick if brick.exists() else brick.parent)
@@ -129,7 +132,7 @@ class Volume:
 
 
 def brick_ports() -> set[int]:
-    """Also of bricks that do not listen yet."""
+    """Also of bricks that do not listen yet. It reads all processes, which is too slow for polling."""
     ports: set[int] = set()
     for file in glob.glob("/proc/[0-9]*/cmdline"):
         with suppress(OSError):
@@ -144,14 +147,14 @@ def reconnect_clients(address: str, ports: range) -> None:
     So all free ports listen for a moment: half of them at a time, since another brick may need one.
     """
     while True:
-        known, due = brick_ports(), time.monotonic() + _AGAIN_S
+        known, due = brick_pids(), time.monotonic() + _AGAIN_S
         for half in (ports[::2], ports[1::2]):
             with ExitStack() as listeners:
                 for port in set(half) - brick_ports():
                     with suppress(OSError):
                         listeners.enter_context(socket.create_server((address, port)))
                 time.sleep(_LISTEN_S)
-        while brick_ports() == known and time.monotonic() < due:
+        while brick_pids() == known and time.monotonic() < due:
             time.sleep(_PAUSE_S)
 
 
