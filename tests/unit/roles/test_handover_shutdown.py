@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 import runpy
 import socket
 from concurrent.futures import ThreadPoolExecutor, wait
@@ -20,3 +21,13 @@ def test_waits_for_a_busy_director_that_has_taken_the_connection(capsys):
             assert not wait([told], 0.6).done
         told.result()
     assert capsys.readouterr().out == ""
+
+
+def test_drain_goes_before_all_other_units():
+    """Behind GlusterFS, a director under full load does not finish it in time."""
+    niceness = {
+        template.name: int(value)
+        for template in REPO.glob("roles/*/templates/*.j2")
+        for value in re.findall(r"(?m)^Nice=(-?\d+)$", template.read_text())
+    }
+    assert niceness.pop("ha-web-drain@.service.j2") < min(niceness.values())
