@@ -206,6 +206,8 @@ security_fixes:
     php role - ``/run/php`` belongs to root. ``www-data`` could replace the pid file and the sockets that root creates
     there.
 bugfixes:
+  - drain, rolling_update - with DR or TUN, a connection that the server had closed could end a drain with
+    ``NOT drained``. Connections that were silent for half of ``drain_timeout`` are now reported as idle.
   - >-
     A power loss during or just after a run no longer leaves configuration files empty.
   - >-

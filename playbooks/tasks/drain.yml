@@ -71,6 +71,16 @@
   loop: "{{ ha_web_answering }}"
   register: drain_done
 
+# With DR and TUN a director does not see the server close a connection. Unless the client closes it too, the entry
+# stays active, and has been silent only since some moment of the drain.
+- name: Check whether the remaining connections are idle
+  lvs.ha_web.real_server:
+    <<: *drain
+    silence: &drain_idle "{{ drain_timeout | default(60) | float / 2 }}"
+  delegate_to: "{{ item }}"
+  loop: "{{ drain_done.results | rejectattr('drained') | map(attribute='item') }}"
+  register: drain_late
+
 - name: Record the result
   ansible.builtin.set_fact:
     drain_was_drained: "{{ 'drained' in drain_before.results | map(attribute='servers') | flatten
@@ -85,11 +95,11 @@
     seconds: "{{ drain_done.results | map(attribute='seconds') | sum | round | int }}"
     missed: "{{ ha_web_topology.groups.directors | difference(ha_web_answering)
       | map('regex_replace', '(.+)', '   \\1 does not answer: drain again when it is back') | join }}"
-    # Of a VIP that has moved a while ago, or of clients that say nothing for as long as a drain lasts.
-    silent: "{{ drain_done.results | map(attribute='servers') | flatten | selectattr('comes_here')
-      | map(attribute='silent_connections') | sum }}"
-    but: "{{ ', except ' ~ silent ~ ' that were idle for ' ~ drain_timeout | default(60) ~ ' s'
-      if silent | int > 0 else '' }}"
-    ended: "{{ (drain_done.results | rejectattr('drained') | length == 0) | ternary(
+    # Of a VIP that has moved a while ago, of connections that the server has closed, or of clients that say nothing.
+    silent: "{{ (drain_done.results | selectattr('drained') + drain_late.results) | map(attribute='servers') | flatten
+      | selectattr('comes_here') | map(attribute='silent_connections') | sum }}"
+    idle: *drain_idle
+    but: "{{ ', except %d idle for %g s or more' | format(silent | int, idle | float) if silent | int > 0 else '' }}"
+    ended: "{{ (drain_late.results | rejectattr('drained') | length == 0) | ternary(
       'drained in ' ~ seconds ~ ' s' ~ but,
       'NOT drained after ' ~ seconds ~ ' s: remaining connections will break when it stops') }}"

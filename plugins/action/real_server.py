@@ -29,16 +29,15 @@ class ActionModule(ActionBase):
         result = self._module(0, task_vars)
         counts = _counts(result)
         changed, diff, servers = result.get("changed"), result.get("diff"), result.get("servers", [])
-        idle = not timeout or self._task.check_mode
-        while not (idle or result.get("failed")):
-            left = timeout - (time.monotonic() - started)
-            if left <= 0:
-                break
+        done = not timeout or self._task.check_mode
+        while not (done or result.get("failed")):
+            # A slice counts the silent connections as it begins, so the last one begins when the time is over.
+            left = max(0.0, timeout - (time.monotonic() - started))
             if counts[-1:] != [0]:
                 _display.display(f"{self._where(task_vars)}: {_shown(counts)} active connections")
             result = self._module(min(left, _SLICE_S), task_vars)
             counts += [count for count in _counts(result) if counts[-1:] != [count]]
-            idle = result.get("drained")
+            done = result.get("drained") or not left
         result.update(changed=changed, counts=counts, seconds=round(time.monotonic() - started, 1))
         # Only the first call has seen the previous state.
         for now, first in zip(result.get("servers", []), servers):

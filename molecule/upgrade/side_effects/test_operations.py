@@ -16,8 +16,10 @@ import pytest
 from lab import playbook
 from lab.cluster import Cluster
 from lab.measure.clients import DOWNLOAD, NEW, Clients, Mix, Seen
+from lab.measure.download import download
+from lab.node_program import NodeProgram
 from lab.report import wait_for
-from lab.settings import SOAK
+from lab.settings import IN_NODES, SOAK
 
 TASKS = Path(__file__).parents[1] / "tasks"
 PORTS = (80, 8080)  # without persistence, and with
@@ -27,6 +29,7 @@ MIX = Mix(ports=PORTS)
 # Its downloads take 10 to 20 s: the drain of a server finds some.
 LONG = replace(MIX, bytes_per_s=45_000)
 REQUESTS, FEW = (10_000, 2_000) if SOAK else (1_000, 1_000)
+NOT_DRAINED = re.compile(r".*NOT\s+drained.*")
 
 
 @pytest.fixture(autouse=True)
@@ -203,10 +206,34 @@ def test_a_sick_server_ends_a_rolling_update(cluster: Cluster) -> None:
         cluster.run("web1", "systemctl start nginx")
         said = run(cluster, "rolling_update", *nothing)
         assert weights(cluster, "web1") == weights(cluster, "web2") == {1}
-    assert "web3  stays drained, as it was before" in said
-    assert "NOT drained" not in said, said
     assert weights(cluster, "web3") == {0}
     run(cluster, "restore", "-e", "node=web3")
+    assert "web3  stays drained, as it was before" in said
+    assert not NOT_DRAINED.findall(said)
+
+
+def short_drain(cluster: Cluster, node: str) -> str:
+    """Drain a node for 20 s, restore it, and return the drain's report."""
+    said = run(cluster, "drain", "-e", f"node={node}", "-e", "drain_timeout=20")
+    run(cluster, "restore", "-e", f"node={node}")
+    return " ".join(said.rpartition(f"{node}  weight")[2].partition("PLAY")[0].split())
+
+
+def test_drain_reports_a_connection_that_the_server_has_reset_as_idle(cluster: Cluster) -> None:
+    """The director does not see its end, and its last packet comes after the drain has begun."""
+    client = NodeProgram(cluster, cluster.client, IN_NODES / "late_request.py", (cluster.vip, "web3", 3), print)
+    wait_for("a connection to web3", lambda: client.running, 60)
+    report = short_drain(cluster, "web3")
+    client.end(10)
+    client.check()
+    assert re.search(r"drained in \d+ s, except \d+ idle for 10 s or more", report), report
+
+
+@pytest.mark.soak
+def test_drain_reports_a_download_that_outlasts_it(cluster: Cluster) -> None:
+    with download(cluster, "web3"):
+        report = short_drain(cluster, "web3")
+    assert "NOT drained after" in report
 
 
 @pytest.mark.soak
@@ -224,7 +251,7 @@ def test_rolling_update_that_is_cut_short_twice(cluster: Cluster) -> None:
                 update.wait(60)
             assert weights(cluster, node) == {0}
         said = run(cluster, "rolling_update", *arguments, "-e", '{"update_packages": ["nginx"]}')
-    assert "NOT drained" not in said, said
+    assert not NOT_DRAINED.findall(said)
     after = processes(cluster, cluster.web, "nginx")
     assert all(before[node] != after[node] for node in cluster.web), (before, after)
 
