@@ -24,10 +24,8 @@
     scenario: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}"
     previous: "{{ project }}/build/previous"
     collection: "{{ previous }}/ansible_collections/lvs/ha_web"
-    # The newest; in `make soak` the oldest that is upgraded from.
-    releases: "{{ query('ansible.builtin.fileglob', project ~ '/tests/releases/*.tar.gz')
-      | community.general.version_sort }}"
-    release: "{{ releases[lookup('ansible.builtin.env', 'HA_WEB_SOAK') | ternary(0, -1)] }}"
+    promised: "{{ lookup('ansible.builtin.env', 'HA_WEB_SOAK') | ternary('0.3.0', '0.4.0') }}"
+    release: "{{ project }}/tests/releases/lvs-ha_web-{{ promised }}.tar.gz"
     bin: "{{ ansible_playbook_python | dirname }}"
   tasks:
     - name: Install it
@@ -53,7 +51,7 @@
     - name: See that it was that release
       ansible.builtin.assert:
         that:
-          - release is search('lvs-ha_web-' ~ version ~ '.tar.gz')
+          - version == promised
           - sources | length > 50
           - sources | reject('match', collection ~ '/') | length == 0
         success_msg: "{{ version }} has deployed the cluster, by {{ sources | length }} tasks; {{ current }} follows"
