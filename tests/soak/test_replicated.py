@@ -7,6 +7,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -145,6 +146,16 @@ def test_brick_that_has_crashed_starts_again(site: EditedSite) -> None:
     with unnoticed(site):
         site.cluster.run("store2", "pkill -KILL --exact glusterfsd")
         wait_for("the bricks", lambda: len(site.cluster.run("store2", f"{PIDS}; true").split()) == 2, 120, every=1)
+    has_three_equal_copies(site)
+
+
+def test_self_heal_daemon_that_has_crashed_starts_again(site: EditedSite) -> None:
+    with unnoticed(site):
+        for host in ("store1", "store2"):
+            site.cluster.run(host, "pkill -KILL --full '^/usr/sbin/glusterfs .*glustershd'")
+            healer = partial(site.cluster.run, host, "pgrep --full '^/usr/sbin/glusterfs .*glustershd'; true")
+            wait_for("the daemon to end", lambda healer=healer: not healer(), 20)
+            wait_for("a new daemon", healer, 120, every=1)
     has_three_equal_copies(site)
 
 

@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 """Watches this host's bricks: watch.py ADDRESS FIRST-PORT LAST-PORT VOLUMES, a pattern for glusterd's folders.
 
-It starts bricks that have ended, which glusterd does not, and makes their clients reconnect. For monitor and audit it
-writes which bricks run, which files do not heal, and how much room is left.
+It starts bricks and self-heal daemons that have ended, which glusterd does not, and makes clients reconnect. For
+monitor and audit it writes which bricks run, which files do not heal, and how much room is left.
 """
 
 from __future__ import annotations
@@ -24,7 +24,10 @@ from pathlib import Path
 from typing import Any
 
 _PAUSE_S = 2
-_DOWN_S = 10
+_BRICK, _HEALER = "brick", "self-heal daemon"
+# glusterd itself restarts the self-heal daemon whenever a volume changes.
+_DOWN_S = {_BRICK: 10, _HEALER: 30}
+_OFF = ("off", "disable", "no", "false", "0")
 _STANDSTILL_S = 45
 # A client tries every 3 s.
 _LISTEN_S = 4
@@ -63,21 +66,26 @@ def pending(brick: Path) -> set[str]:
     return set()
 
 
-def brick_pids(volume: str = "*") -> set[int]:
-    """Of the bricks that run."""
+def running(folder: str, argument: bytes) -> set[int]:
+    """Return the processes of a folder's PID files that still run with an argument."""
     pids = set()
-    for file in glob.glob(f"/run/gluster/vols/{volume}/*.pid"):
+    for file in glob.glob(f"/run/gluster/{folder}/*.pid"):
         with suppress(OSError, ValueError):
             pid = int(Path(file).read_bytes())
-            if b"--brick-name" in Path(f"/proc/{pid}/cmdline").read_bytes():
+            if argument in Path(f"/proc/{pid}/cmdline").read_bytes():
                 pids.add(pid)
     return pids
+
+
+def brick_pids(volume: str = "*") -> set[int]:
+    return running(f"vols/{volume}", b"--brick-name")
 
 
 class Volume:
     def __init__(self, folder: Path) -> None:
         self._folder, self._name = folder, folder.name
-        self._ran_at = self._healed_at = time.monotonic()
+        self._healed_at = time.monotonic()
+        self._ran_at = dict.fromkeys(_DOWN_S, self._healed_at)
         self._pending: set[str] = set()
         self._standstills = 0
         self._asking: subprocess.Popen[str] | None = None
@@ -87,7 +95,10 @@ class Volume:
         info = pairs(self._folder / "info")
         brick = Path(pairs(next(self._folder.glob(f"bricks/{address}:*")))["path"])
         up = bool(brick_pids(self._name))
-        self._keep_running(up or info["status"] != "1" or not (brick / ".glusterfs").is_dir())
+        self._keep_running(_BRICK, up or info["status"] != "1" or not (brick / ".glusterfs").is_dir())
+        # One daemon heals all volumes. It may drop one whose brick is replaced, and then has no PID file for it.
+        heals = bool(running(f"shd/{self._name}", b"glustershd"))
+        self._keep_running(_HEALER, heals or not up or info.get("cluster.self-heal-daemon", "").lower() in _OFF)
         self._follow_healing(pending(brick))
         disk = os.statvfs(brick if brick.exists() else brick.parent)
         size = disk.f_blocks * disk.f_frsize
@@ -101,15 +112,15 @@ class Volume:
             "unhealed": sorted(printable(path_of(brick, gfid)) for gfid in unhealed),
         }
 
-    def _keep_running(self, as_it_should: bool) -> None:
+    def _keep_running(self, part: str, as_it_should: bool) -> None:
         if as_it_should or (self._starting and self._starting.poll() is None):
-            self._ran_at = time.monotonic()
-        elif time.monotonic() - self._ran_at > _DOWN_S:
-            self._ran_at = time.monotonic()
+            self._ran_at[part] = time.monotonic()
+        elif time.monotonic() - self._ran_at[part] > _DOWN_S[part]:
+            self._ran_at[part] = time.monotonic()
             # Not if somebody has stopped them.
             units = ["glusterd", "ha-web-glusterfs-bricks"]
             if not any(subprocess.call(["systemctl", "is-active", "--quiet", unit]) for unit in units):
-                print(f"<4>The brick of {self._name} does not run. Starting it.", flush=True)
+                print(f"<4>The {part} of {self._name} does not run. Starting it.", flush=True)
                 self._starting = self._gluster("start", self._name, "force")
 
     def _follow_healing(self, files: set[str]) -> None:
