@@ -77,6 +77,8 @@ class Plan:
             "allowed": sorted({*self._hosts.values(), *self._peers, *clients}),
             "absent": self._absent,
             "replaced": [old for name in self._volumes for old, _new in self._replacements(name)],
+            "peer_ids": [peer_id(one) for one in self._hosts.values()],
+            "probing": self._probing(),
             "replacing": self._replacing(),
             "changing": self._changing(),
             "restart": not self._absent and self._needs_restart(),
@@ -139,10 +141,13 @@ class Plan:
         declared = self._shares.get(volume, {}).get("clients", ())
         return sorted({*self._hosts.values(), *declared, *former} - {"", "*"})
 
-    def _replacing(self) -> list[Command]:
+    def _probing(self) -> list[Command]:
         seeded = self._leader in self._newcomers
         others = [address for host, address in self._hosts.items() if host != self._leader]
-        commands = [["peer", "probe", one] for one in others if one not in self._peers and not seeded]
+        return [["peer", "probe", one] for one in others if one not in self._peers and not seeded]
+
+    def _replacing(self) -> list[Command]:
+        commands = []
         for name, volume in self._volumes.items():
             if not volume["started"]:
                 commands.append(["volume", "start", name, "force"])
@@ -228,7 +233,7 @@ class Plan:
                     )
 
     def _absent_hosts(self) -> Iterator[Problem]:
-        if self._absent and (self._newcomers or self._replacing() or self._changing()):
+        if self._absent and (self._newcomers or self._probing() or self._replacing() or self._changing()):
             yield Problem(
                 names(self._absent),
                 "takes no part in this run, and replicated storage changes only with all three hosts.",

@@ -7,6 +7,10 @@
     __glusterfs_without: "{{ __glusterfs_plan.replaced }}"
   when: __glusterfs_leads and __glusterfs_plan.replaced | length > 0
 
+- name: Connect the hosts before a brick is replaced
+  ansible.builtin.include_tasks: peers.yml
+  when: __glusterfs_plan.probing + __glusterfs_plan.replaced != []
+
 - name: Replace hosts and bricks, and create and configure volumes
   ansible.builtin.import_tasks: commands.yml
   vars:

@@ -45,7 +45,7 @@ def planned(hosts=HOSTS, shares=(SHARE,), **states):
 
 def commands(plan):
     assert not plan["errors"]
-    return [" ".join(words) for key in ("replacing", "changing", "closing") for words in plan[key]]
+    return [" ".join(words) for key in ("probing", "replacing", "changing", "closing") for words in plan[key]]
 
 
 def test_new_pool():
