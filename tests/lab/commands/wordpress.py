@@ -111,5 +111,5 @@ def _noticed(result: hosts.Result) -> Iterator[str]:
         waits = [one.end - one.at for one in own if not one.error]
         rows.append((what, str(len(own)), str(len(own) - len(waits)), f"{min(waits):.1f} s", f"{max(waits):.1f} s"))
     yield from table(rows)
-    if result.failed:
+    if result.failed and not result.unexcused():
         yield "What failed was under way on that host, or was sent to it before it was missed."
