@@ -85,21 +85,7 @@
   ansible.builtin.set_fact:
     drain_was_drained: "{{ 'drained' in drain_before.results | map(attribute='servers') | flatten
       | map(attribute='before') }}"
-    drain_report: "{{ inventory_hostname }}  weight {{ before | join(', ') }} -> {{ after | join(', ') }} on
-      {{ ha_web_answering | join(', ') }}   active connections {{ counts | join(' ... ') }}   {{ ended }}{{ missed }}"
+    drain_report: "{{ inventory_hostname | lvs.ha_web.drain_report(before=drain_before.results, done=drain_done.results,
+      late=drain_late.results, idle=idle | float, directors=ha_web_topology.groups.directors) }}"
   vars:
-    before: "{{ drain_before.results | map(attribute='servers') | flatten | map(attribute='weight_before') | unique }}"
-    after: "{{ drain_done.results | map(attribute='servers') | flatten | map(attribute='weight') | unique }}"
-    # Those that come by the director that has most of them: others have none, or another service's.
-    counts: "{{ drain_done.results | map(attribute='counts') | sort(attribute='0') | last }}"
-    seconds: "{{ drain_done.results | map(attribute='seconds') | sum | round | int }}"
-    missed: "{{ ha_web_topology.groups.directors | difference(ha_web_answering)
-      | map('regex_replace', '(.+)', '   \\1 does not answer: drain again when it is back') | join }}"
-    # Of a VIP that has moved a while ago, of connections that the server has closed, or of clients that say nothing.
-    silent: "{{ (drain_done.results | selectattr('drained') + drain_late.results) | map(attribute='servers') | flatten
-      | selectattr('comes_here') | map(attribute='silent_connections') | sum }}"
     idle: *drain_idle
-    but: "{{ ', except %d idle for %g s or more' | format(silent | int, idle | float) if silent | int > 0 else '' }}"
-    ended: "{{ (drain_late.results | rejectattr('drained') | length == 0) | ternary(
-      'drained in ' ~ seconds ~ ' s' ~ but,
-      'NOT drained after ' ~ seconds ~ ' s: remaining connections will break when it stops') }}"

@@ -16,6 +16,7 @@ from ansible.plugins.loader import callback_loader
 from ..plugin_utils._adopt.inventory import adopted
 from ..plugin_utils._application.verdict import application_verdict
 from ..plugin_utils._audit.filters import audit_findings, audit_questions, audit_report
+from ..plugin_utils._drain import drain_report
 from ..plugin_utils._interfaces import interface_with
 from ..plugin_utils._inventory import plain, topologies
 from ..plugin_utils._inventory_errors import topology, topology_errors
@@ -64,6 +65,7 @@ class FilterModule:
             "audit_report": audit_report,
             "cluster_groups": cluster_groups,
             "controller_path": controller_path,
+            "drain_report": drain_report,
             "footprint": footprint,
             "interface_with": interface_with,
             "monitor_peer_secret": monitor_peer_secret,
