@@ -26,6 +26,7 @@ NFS = "--tags=nfs"
 BRICK = f"{BRICKS}/ha-web-shared"
 REINSTALL = "apt-get install --reinstall --yes --quiet glusterfs-server glusterfs-common"
 PIDS = "pgrep --exact glusterfsd"
+HEALER = "--full '^/usr/sbin/glusterfs .*glustershd'"
 
 
 @pytest.fixture(scope="module")
@@ -150,12 +151,16 @@ def test_brick_that_has_crashed_starts_again(site: EditedSite) -> None:
 
 
 def test_self_heal_daemon_that_has_crashed_starts_again(site: EditedSite) -> None:
+    def heals_both_volumes(host: str, killed: set[str]) -> bool:
+        """A start acts on all hosts, so one that is still under way would do the next watcher's work."""
+        pids = site.cluster.run(host, "pgrep --exact gluster >/dev/null || cat /run/gluster/shd/*/*.pid; true").split()
+        running = site.cluster.run(host, f"pgrep {HEALER}; true").split()
+        return len(pids) == 2 and set(pids) <= set(running) - killed
+
     with unnoticed(site):
         for host in ("store1", "store2"):
-            site.cluster.run(host, "pkill -KILL --full '^/usr/sbin/glusterfs .*glustershd'")
-            healer = partial(site.cluster.run, host, "pgrep --full '^/usr/sbin/glusterfs .*glustershd'; true")
-            wait_for("the daemon to end", lambda healer=healer: not healer(), 20)
-            wait_for("a new daemon", healer, 120, every=1)
+            killed = set(site.cluster.run(host, f"pgrep {HEALER} && pkill -KILL {HEALER}").split())
+            wait_for("a new daemon", partial(heals_both_volumes, host, killed), 120, every=1)
     has_three_equal_copies(site)
 
 
