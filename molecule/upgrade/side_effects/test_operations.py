@@ -161,7 +161,7 @@ def test_live_weight(cluster: Cluster) -> None:
         ("rolling_update", ("batch=3",), "batch 3 would take all 3 servers of a service out at once."),
         ("rolling_update", ("tier=mail",), "tier mail is unknown. Known are: directors, web, "),
         ("rolling_update", ("tier=storage",), "tier storage has no host in this inventory."),
-        ("rolling_update", ("update_tasks=/nowhere.yml",), "/nowhere.yml is not there."),
+        ("rolling_update", ("update_tasks=/nowhere.yml",), "/nowhere.yml does not exist."),
     ],
 )
 def test_refused(cluster: Cluster, name: str, arguments: tuple[str, ...], words: str) -> None:
