@@ -102,6 +102,6 @@ NODE_STACK = (
     "gunicorn",
     "python3-prometheus-client",
     "logrotate",
-    *("restic", "uacme", "pebble"),
+    *("restic", "zstd", "uacme", "pebble"),
     *("openssh-server", "sudo"),
 )

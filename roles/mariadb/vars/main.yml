@@ -3,7 +3,7 @@
 ---
 __mariadb_steps:
   install:
-    - apt: {name: [mariadb-server, mariadb-backup, nftables, python3-pymysql]}
+    - apt: {name: [mariadb-server, mariadb-backup, nftables, python3-pymysql, zstd]}
     - file: {path: "{item}", state: directory}
       each: ["{{ __mariadb_programs | dirname }}", "{{ __mariadb_programs }}", /etc/systemd/system/mariadb.service.d]
     - file: {path: "{{ __mariadb_paths.folder }}", state: directory, group: mysql, mode: "0750"}
