@@ -82,6 +82,63 @@ class Summary:
     tables: list[str] = field(default_factory=list)
     converted: list[str] = field(default_factory=list)
     databases: list[str] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
+    definitions: list[Definition] = field(default_factory=list)
+    source: str = ""
+    size: int = 0
+    rows: dict[str, int] = field(default_factory=dict)
+
+
+@dataclass
+class Definition:
+    kind: str
+    name: str
+    line: int
+    definer: tuple[str, str] | None
+    settings: dict[str, str]
+    text: bytes
+
+    def statement(self, database: str, definer: str) -> bytes:
+        return b"CREATE " + (f"DEFINER={definer} ".encode() if definer else b"") + self.text
+
+
+_DEFINITION = re.compile(
+    rb"(?is)\s*(CREATE|DROP)\s+(?:OR REPLACE\s+)?(?:ALGORITHM=\w+\s+)?(?:DEFINER=`([^`]*)`(?:@`([^`]*)`)?\s+)?"
+    rb"((?:SQL SECURITY \w+\s+)?(VIEW|TRIGGER|PROCEDURE|FUNCTION|EVENT)\s+(?:IF EXISTS\s+)?`?([^`\s(]+).*?)[;$\s]*\Z"
+)
+_UNWANTED = re.compile(
+    rb"(?i)(?:UN)?LOCK TABLES|.*(?:DIS|EN)ABLE KEYS|START TRANSACTION|SET (?:@OLD_)?AUTOCOMMIT|SET .*innodb_strict_mode"
+)
+
+
+def _defined(text: bytes) -> re.Match[bytes] | None:
+    return None if _ROWS.match(text) else _DEFINITION.match(re.sub(rb"/\*!\d+|\*/", b" ", text))
+
+
+def survey(path: str, exact: bool = False) -> Summary:
+    summary, found = Summary(), {}
+    for _piece in converted(lines(path), summary) if not exact else ():
+        pass
+    for text, whole in _Splitter().pieces(lines(path)):
+        summary.size += len(text)
+        if exact and whole:
+            _statement(text, summary)
+        if exact and (rows := re.match(rb"INSERT INTO `([^`]+)`", text)):
+            summary.rows[rows[1].decode()] = summary.rows.get(rows[1].decode(), 0) + text.count(b"),\n") + 1
+        if whole and (one := _defined(text)) and one[1].upper() == b"CREATE":
+            kind, name = one[5].decode().upper(), one[6].decode()
+            definer = (one[2].decode(), (one[3] or b"").decode()) if one[2] else None
+            found[kind, name] = Definition(kind, name, 0, definer, {}, one[4])
+    summary.definitions, summary.source = list(found.values()), "".join(summary.databases)
+    return summary
+
+
+def script(path: str, summary: Summary, database: str) -> Iterator[bytes]:
+    for text, whole in _Splitter().pieces(lines(path)):
+        if whole and not _ROWS.match(text):
+            gone = _defined(text) or _UNWANTED.match(text)
+            text = b"\n" * text.count(b"\n") if gone else _statement(text, Summary())
+        yield text
 
 
 def lines(path: str) -> Iterator[bytes]:
