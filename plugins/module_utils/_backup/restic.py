@@ -19,6 +19,8 @@ from typing import IO, Any, NamedTuple, TypeVar, cast
 
 from .._users import User
 from .model import BackupError, Settings
+from .patterns import literal
+from .scratch import need_room
 
 T = TypeVar("T")
 # restic would try for a quarter of an hour.
@@ -108,6 +110,12 @@ class Restic:
         """Return a path and what lies right in it."""
         lines = self.run("ls", "--json", snapshot, path).output.split("\n")
         return [node for node in map(json.loads, filter(None, lines)) if "path" in node]
+
+    def fetch(self, snapshot: str, path: str, folder: str) -> str:
+        """Restore one file below a folder, and return its path. Unlike dump, restore reads whole packs."""
+        need_room(folder, self.nodes(snapshot, path)[0].get("size", 0), path)
+        self.run("restore", snapshot, f"--target={folder}", f"--include={literal(path)}")
+        return os.path.join(folder, path.lstrip("/"))
 
     def run(self, *arguments: str, reader: User | None = None) -> Said:
         return self.patiently(lambda: self.once(*arguments, reader=reader))

@@ -52,11 +52,13 @@ __backup_modules:
   - _backup/files.py
   - _backup/jobs.py
   - _backup/model.py
+  - _backup/patterns.py
   - _backup/program.py
   - _backup/proof.py
   - _backup/repository.py
   - _backup/restic.py
   - _backup/save.py
+  - _backup/scratch.py
   - _backup/shares.py
   - _backup/status.py
 
