@@ -26,7 +26,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime, timezone
 from typing import Any
 
-from ._found.node import Run, names, parameter
+from ._found.node import Run, exists, names, parameter
 
 Wanted = Mapping[str, Any]
 Answer = dict[str, Any]
@@ -101,6 +101,8 @@ def _account(wanted: Wanted) -> Answer:
         user = pwd.getpwnam(wanted["path"])
     except KeyError:
         return _differs(f"there is no such {wanted['kind']}")
+    if "groups" in wanted and not exists("groups", f"{wanted['groups']}:{user.pw_name}"):
+        return _differs(f"it is no member of the group {wanted['groups']}")
     group = names(grp.getgrgid, user.pw_gid)
     return _compared(wanted, uid=[str(user.pw_uid)], group=group, shell=[user.pw_shell], home=[user.pw_dir])
 

@@ -10,6 +10,10 @@ from contextlib import contextmanager
 from typing import NamedTuple
 
 WEB_USER = "www-data"
+# Its workers hold the keys of TLS.
+NGINX_USER = "ha-web-nginx"
+# nginx and Apache have this group, and no PHP has. Shared storage knows it by its number.
+HTTPD_GROUP, HTTPD_GID = "ha-web-httpd", 60999
 
 
 class User(NamedTuple):

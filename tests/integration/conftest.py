@@ -18,6 +18,12 @@ ipvsadm --clear
 ipvsadm --set 900 120 300
 ipvsadm --list --daemon | while read -r state rest; do ipvsadm --stop-daemon "$state"; done
 """
+# As the roles nginx and apache make them.
+_ACCOUNTS = """
+groupadd --force --gid 60999 ha-web-httpd
+id ha-web-nginx || useradd --system --gid www-data --groups ha-web-httpd ha-web-nginx
+gpasswd --add www-data www-data
+"""
 
 
 def _run(*command: str) -> str:
@@ -31,6 +37,7 @@ def container() -> None:
     """Keep these tests from clearing the IPVS table of a machine that somebody uses."""
     if "HA_WEB_INTEGRATION" not in os.environ:
         pytest.exit("these tests clear the IPVS table; run them in their container: make integration", returncode=2)
+    _run("sh", "-ec", _ACCOUNTS)
 
 
 @pytest.fixture(autouse=True)

@@ -174,8 +174,11 @@ def set_parameter(name: str, value: str) -> None:
 
 
 def exists(kind: str, name: str) -> bool:
-    """Tell whether there is such a user or group."""
+    """Tell whether there is such a user or group. GROUP:USER is a membership."""
+    group, _colon, member = name.partition(":")
     try:
+        if member:
+            return member in grp.getgrnam(group).gr_mem
         (pwd.getpwnam if kind == "users" else grp.getgrnam)(name)
     except KeyError:
         return False

@@ -135,7 +135,10 @@ class Restorer:
             for name, was in getattr(record, kind).items():
                 if was is not False or name in model.held(self._staying, kind) or not node.exists(kind, name):
                     continue
-                if self._do(f"remove the {kind[:-1]} {name}"):
+                group, _colon, member = name.partition(":")
+                if member and self._do(f"remove {member} from the group {group}"):
+                    self._run(["gpasswd", "--delete", member, group], True)
+                elif not member and self._do(f"remove the {kind[:-1]} {name}"):
                     self._run([command, name], True)
 
     def _directories(self) -> None:

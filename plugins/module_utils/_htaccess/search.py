@@ -19,6 +19,7 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from .._application.model import is_below
+from .._users import HTTPD_GID
 from .denials import denials
 
 # A link that leads to where PHP can write; a folder whose search has not ended.
@@ -80,8 +81,9 @@ def _detach(kept: int, user: str) -> None:
     os.closerange(kept + 1, 65536)
     if os.getuid() == 0:
         account = pwd.getpwnam(user)
+        # With Apache's groups.
         os.initgroups(user, account.pw_gid)
-        os.setgid(account.pw_gid)
+        os.setgid(HTTPD_GID)
         os.setuid(account.pw_uid)
 
 

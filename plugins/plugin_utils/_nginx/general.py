@@ -30,6 +30,10 @@ _SIZES = {
         "proxy_buffers 8 16k;",
     ],
     r"proxy_max_temp_file_size": ["proxy_max_temp_file_size 16384m;"],
+    # What is in Debian's folders belongs to www-data.
+    r"client_body_temp_path": ["client_body_temp_path /var/lib/nginx/ha-web-body;"],
+    r"proxy_temp_path": ["proxy_temp_path /var/lib/nginx/ha-web-proxy 1 2;"],
+    r"fastcgi_temp_path": ["fastcgi_temp_path /var/lib/nginx/ha-web-fastcgi 1 2;"],
 }
 _LOG = "/var/log/nginx/access.log"
 _LOG_FORMATS = {
@@ -166,7 +170,8 @@ def _proxy() -> Iterator[str]:
 
 
 def _cache(size: str) -> Iterator[str]:
-    yield f"proxy_cache_path /var/cache/nginx levels=1:2 keys_zone=ha_web:10m max_size={size} inactive=1d"
+    # A reload takes another path only with another size of the zone: up to 0.5.0 they were /var/cache/nginx and 10m.
+    yield f"proxy_cache_path /var/cache/ha-web-nginx levels=1:2 keys_zone=ha_web:12m max_size={size} inactive=1d"
     yield "    use_temp_path=off;"
     yield "proxy_cache_key $forwarded_proto$proxy_host$named_host$request_uri;"
     yield "proxy_cache_lock on;"

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from ...module_utils._users import NGINX_USER, WEB_USER
 from .fields import block
 from .general import general
 from .model import Declaration
@@ -18,7 +19,7 @@ from .model import Declaration
 def lines(declared: Declaration, parts: Mapping[str, Any]) -> list[str]:
     """Return the file; parts are what configuration.build makes of sites, routes and pools."""
     return [
-        "user www-data;",
+        f"user {NGINX_USER} {WEB_USER};",
         "worker_processes auto;",
         "worker_rlimit_nofile 16384;",
         "pid /run/nginx.pid;",

@@ -72,6 +72,8 @@ def _changes(step: Step) -> Iterator[tuple[str, str]]:
     elif step.kind == "user":
         yield "users", step.name
         yield "groups", step.arguments.get("group", step.name)
+        if isinstance(further := step.arguments.get("groups"), str):
+            yield "groups", f"{further}:{step.name}"
     elif step.kind == "unit":
         yield "units", unit(step.name)
         if step.arguments.get("masked"):

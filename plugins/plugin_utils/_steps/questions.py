@@ -11,6 +11,7 @@ from typing import Any
 
 from .model import Step, unit
 
+_GROUP = re.compile(r"[a-z_][a-z0-9_-]*")
 _MODE = re.compile(r"0?[0-7]{3,4}")
 _SWITCHES = {"true": "1", "yes": "1", "on": "1", "false": "0", "no": "0", "off": "0"}
 # Arguments of which a host can see whether they hold. With another one the action itself must look.
@@ -20,7 +21,7 @@ _SEEN = {
     "file": {"path", "state", "owner", "group", "mode", "src", "force"},
     "systemd_service": {"name", "state", "enabled", "masked"},
     "apt": {"name", "install_recommends", "policy_rc_d"},
-    "user": {"name", "uid", "group", "shell", "home", "system", "create_home", "force"},
+    "user": {"name", "uid", "group", "groups", "append", "shell", "home", "system", "create_home", "force"},
     "group": {"name", "gid", "system", "force"},
     "sysctl": {"sysctl_file", "values"},
 }
@@ -42,6 +43,8 @@ def wanted(step: Step) -> dict[str, Any]:
     seen = set(given) <= _SEEN[step.action] and isinstance(mode, str) and _MODE.fullmatch(mode)
     # Into a directory goes a file of the source's name.
     unknown = step.action in ("template", "copy") and (step.content is None or step.name.endswith("/"))
+    # The host can tell whether a user is in one further group.
+    unknown |= "groups" in given and not (given.get("append") is True and _GROUP.fullmatch(str(given["groups"])))
     if not seen or unknown or step.kind in ("touch", "hard"):
         return {"kind": ""}
     if step.kind == "unit":
@@ -60,7 +63,7 @@ def wanted(step: Step) -> dict[str, Any]:
         return {**asked, "values": parameters(step)}
     if step.kind in ("user", "group") and given.get("force") is False:
         return asked
-    keys = ("mode", "owner", "group", "shell", "home", "uid", "gid", *["src"] * (step.kind == "link"))
+    keys = ("mode", "owner", "group", "groups", "shell", "home", "uid", "gid", *["src"] * (step.kind == "link"))
     return {**asked, **{key: str(given[key]) for key in keys if key in given}}
 
 

@@ -4,6 +4,9 @@
 __apache_steps:
   # ssl-cert generates a certificate for the host.
   - apt: {name: [apache2, ssl-cert]}
+  # Its workers have this group, which no PHP has. They keep www-data as a further one.
+  - group: {name: ha-web-httpd, gid: 60999}
+  - user: {name: www-data, groups: www-data, append: true, shell: null, home: null}
   - file: {path: /etc/apache2/ha-web-users, state: directory}
     present: "{{ __apache_config.logins | length > 0 }}"
     purge: "*"

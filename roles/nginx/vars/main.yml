@@ -4,6 +4,9 @@
 # prepare.yml sets __nginx_config. Uninstall does without it, and so needs neither certificates nor a topology.
 __nginx_steps:
   - apt: {name: [nginx]}
+  # Its workers hold the keys of TLS, so they are not PHP's user. By its groups they read what they serve.
+  - group: {name: ha-web-httpd, gid: 60999}
+  - user: {name: ha-web-nginx, group: www-data, groups: ha-web-httpd, append: true}
   # For configuration that other roles and users add.
   - file: {path: /etc/nginx/ha-web.d, state: directory}
   # New certificates get new file names, so a rejected configuration leaves the old ones working. nginx keeps those in
@@ -18,7 +21,11 @@ __nginx_steps:
     read_by: nginx
   - systemd_service: {name: nginx, state: started, enabled: true}
     watch: [/etc/nginx, /etc/ha-web-acme/nginx]
-__nginx_role: {name: nginx, marks: [/etc/nginx/ha-web.d], replaces: [/etc/nginx/tls/*]}
+__nginx_role:
+  name: nginx
+  marks: [/etc/nginx/ha-web.d]
+  replaces: [/etc/nginx/tls/*]
+  owns: [/var/cache/ha-web-nginx, /var/lib/nginx/ha-web-*]
 
 # nginx reports a line number in a temporary file. So also print that line, and the variable that it comes from: the
 # last line before it that begins with #:. The check creates missing logs, so it gets the daemon's umask.
