@@ -1,25 +1,23 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Reads how directors are configured that were set up by hand, and writes an inventory for them. It changes no host:
-#   ansible-playbook lvs.ha_web.adopt -i lvs1,lvs2, -e write_to=inventories/site.yml
-#   write_to  the file to write, which must not exist yet; a relative path starts where you run Ansible
-#   read_from where each director has its configuration, by default keepalived's and ldirectord's usual places
+# What it does and takes: docs/playbooks.md.
 ---
+- name: Check the arguments
+  ansible.builtin.import_playbook: plays/arguments.yml
+  vars: {__playbook: adopt}
+
 - name: Read the existing directors
-  hosts: "{{ groups | lvs.ha_web.all_hosts(ansible_inventory_sources) }}"
+  hosts: all
   gather_subset: ["!all", "!min", network]
   any_errors_fatal: true
   tasks:
     - name: Check that write_to names a new file
       lvs.ha_web.assert:
-        that: named and target is not link_exists
-        fail_msg: >-
-          {{ target ~ ' exists already. Name another file' if named else 'Name the file to write'
-          }}: -e write_to=inventories/site.yml
+        that: write_to | string | basename != '' and target is not link_exists
+        fail_msg: "{{ target }} exists already, or is a folder. Name another file: -e write_to=inventories/site.yml"
       run_once: true
       vars:
-        named: "{{ write_to | default('', true) | string | basename | length > 0 }}"
-        target: "{{ write_to | lvs.ha_web.controller_path }}"
+        target: "{{ lookup('lvs.ha_web.argument', 'write_to') | lvs.ha_web.controller_path }}"
 
     - name: Read the configuration of keepalived or ldirectord
       lvs.ha_web.director_info:
@@ -51,7 +49,7 @@
   run_once: true
   become: false
   vars:
-    adopt_file: "{{ write_to | lvs.ha_web.controller_path }}"
+    adopt_file: "{{ lookup('lvs.ha_web.argument', 'write_to') | lvs.ha_web.controller_path }}"
     directors: "{{ ansible_play_hosts }}"
     found: "{{ directors | map('extract', hostvars, ['adopt_read', 'director']) }}"
     addresses: "{{ directors | map('extract', hostvars, 'adopt_addresses') }}"

@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Compares every node with the inventory, and changes nothing but its report: docs/audit.md.
-#   audit_json: a path on the controller for the result as JSON
-#   audit_publish: whether the page of the monitor shows the result (true)
-#   audit_certificate_days: a certificate that ends sooner is a finding (14)
-#   audit_clock_offset: a clock that is further from the controller's is a finding, in seconds (1)
+# What it does and takes: docs/playbooks.md.
 ---
+- name: Check the arguments
+  ansible.builtin.import_playbook: plays/arguments.yml
+  vars: {__playbook: audit}
+
 - name: Validate the topology
   ansible.builtin.import_playbook: plays/topology.yml
   tags: [always]
@@ -81,7 +81,8 @@
     - name: Compare the nodes with the inventory
       ansible.builtin.set_fact:
         audit_result: "{{ hostvars | lvs.ha_web.audit_findings(audited, ha_web_topology.groups,
-          audit_certificate_days | default(14), audit_clock_offset | default(1)) }}"
+          lookup('lvs.ha_web.argument', 'audit_certificate_days'),
+          lookup('lvs.ha_web.argument', 'audit_clock_offset')) }}"
       vars:
         nodes: "{{ groups | lvs.ha_web.cluster_groups | map('extract', groups) | flatten | unique }}"
         audited: "{{ nodes | select('in', ansible_play_hosts_all) }}"
@@ -114,7 +115,7 @@
         group: ha-web-monitor
         mode: "0640"
       delegate_to: "{{ item }}"
-      loop: "{{ ha_web_topology.monitor.hosts if audit_publish | default(true) | bool else [] }}"
+      loop: "{{ ha_web_topology.monitor.hosts if lookup('lvs.ha_web.argument', 'audit_publish') else [] }}"
       run_once: true
       ignore_unreachable: true
       # The report has been shown: neither a full disk nor an unreachable host fails the audit here.

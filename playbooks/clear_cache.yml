@@ -1,8 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Has the web servers forget the cached pages of applications: docs/page-cache.md.
-#   application  names, with commas between them; all by default
+# What it does and takes: docs/playbooks.md.
 ---
+- name: Check the arguments
+  ansible.builtin.import_playbook: plays/arguments.yml
+  vars: {__playbook: clear_cache}
+
 - name: Validate the topology
   ansible.builtin.import_playbook: plays/topology.yml
   vars:
@@ -15,7 +18,7 @@
   vars:
     application_names: "{{ __chosen }}"
   tasks:
-    - name: Check the arguments
+    - name: Compare the arguments with the applications
       ansible.builtin.import_tasks: tasks/check_application_arguments.yml
       vars:
         rules: []

@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Loads a dump into an empty database, its MyISAM tables converted to InnoDB:
-#   ansible-playbook lvs.ha_web.database_import -e database=blog -e dump=blog.sql.gz
-# With -e import_overwrite=true the database need not be empty: all in it is saved to a file, and then replaced.
+# What it does and takes: docs/playbooks.md.
 ---
+- name: Check the arguments
+  ansible.builtin.import_playbook: plays/arguments.yml
+  vars: {__playbook: database_import}
+
 - name: Validate the topology
   ansible.builtin.import_playbook: plays/database/topology.yml
 
@@ -17,6 +19,6 @@
         tasks_from: import
       vars:
         packages_installed: {}
-        __mariadb_into: "{{ database | default('') | string }}"
-        __mariadb_dump: "{{ dump | default('') }}"
-        __mariadb_first: "{{ 'save' if import_overwrite | default(false) | bool else '' }}"
+        __mariadb_into: "{{ lookup('lvs.ha_web.argument', 'database') }}"
+        __mariadb_dump: "{{ lookup('lvs.ha_web.argument', 'dump') }}"
+        __mariadb_first: "{{ 'save' if lookup('lvs.ha_web.argument', 'import_overwrite') else '' }}"

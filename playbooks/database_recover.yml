@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Starts a database that does not come back by itself, from the member with the newest data:
-#   ansible-playbook lvs.ha_web.database_recover
-#   ansible-playbook lvs.ha_web.database_recover -e without=db3
-# It needs an answer of every member. Those of "without" are left out, and what only they have is lost.
+# What it does and takes: docs/playbooks.md.
 ---
+- name: Check the arguments
+  ansible.builtin.import_playbook: plays/arguments.yml
+  vars: {__playbook: database_recover}
+
 - name: Validate the topology
   ansible.builtin.import_playbook: plays/database/topology.yml
 
@@ -18,4 +19,4 @@
         tasks_from: recover
       vars:
         packages_installed: {}
-        __mariadb_without: "{{ without | default([]) }}"
+        __mariadb_without: "{{ lookup('lvs.ha_web.argument', 'without') }}"

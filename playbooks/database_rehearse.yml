@@ -1,8 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Breaks the database's writer for real, while another member writes rows through the VIP, and says what it saw:
-#   ansible-playbook lvs.ha_web.database_rehearse -e rehearse_kill=network -e rehearse_confirm=true
+# What it does and takes: docs/playbooks.md.
 ---
+- name: Check the arguments
+  ansible.builtin.import_playbook: plays/arguments.yml
+  vars: {__playbook: database_rehearse}
+
 - name: Validate the topology
   ansible.builtin.import_playbook: plays/database/topology.yml
 
@@ -19,8 +22,8 @@
         tasks_from: rehearse
       vars:
         packages_installed: {}
-        __mariadb_kill: "{{ rehearse_kill | default('mariadb') | lower }}"
-        __mariadb_confirmed: "{{ rehearse_confirm | default(false) | bool }}"
+        __mariadb_kill: "{{ lookup('lvs.ha_web.argument', 'rehearse_kill', of='database_rehearse') }}"
+        __mariadb_confirmed: "{{ lookup('lvs.ha_web.argument', 'rehearse_confirm') }}"
 
     - name: Release the claim
       ansible.builtin.import_tasks: tasks/release_claim.yml

@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Moves the database's VIP from the writer to another member, and leaves it there:
-#   ansible-playbook lvs.ha_web.database_switchover
-#   ansible-playbook lvs.ha_web.database_switchover -e writer=db2
+# What it does and takes: docs/playbooks.md.
 ---
+- name: Check the arguments
+  ansible.builtin.import_playbook: plays/arguments.yml
+  vars: {__playbook: database_switchover}
+
 - name: Validate the topology
   ansible.builtin.import_playbook: plays/database/topology.yml
 
@@ -17,4 +19,4 @@
         tasks_from: switchover
       vars:
         packages_installed: {}
-        __mariadb_wanted: "{{ writer | default('') }}"
+        __mariadb_wanted: "{{ lookup('lvs.ha_web.argument', 'writer') or '' }}"

@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Puts what the sources of the applications hold on all web servers: docs/applications.md.
-#   application     names, with commas between them; all by default
-#   back            true for the release before
-#   return_timeout  seconds to wait for a server that is lost on the way
+# What it does and takes: docs/playbooks.md.
 ---
+- name: Check the arguments
+  ansible.builtin.import_playbook: plays/arguments.yml
+  vars: {__playbook: deploy}
+
 - name: Validate the topology
   ansible.builtin.import_playbook: plays/topology.yml
   vars:
@@ -15,18 +16,14 @@
   gather_facts: false
   vars_files: [vars/applications.yml]
   vars:
-    deploy_back: "{{ back | default(false) | string | lower in ('true', 'yes') }}"
+    deploy_back: "{{ lookup('lvs.ha_web.argument', 'back') }}"
   tasks:
-    - name: Check the arguments
+    - name: Compare the arguments with the applications
       ansible.builtin.import_tasks: tasks/check_application_arguments.yml
       vars:
         rules:
-          - broken: "{{ not deploy_back and back | default(false) | string | lower not in ('false', 'no') }}"
-            words: back is neither true nor false. Write -e back=true for the release before.
           - broken: "{{ deploy_back and application is not defined and __known | length > 1 }}"
             words: "Say which of {{ __known | join(', ') }} goes back: -e application=NAME."
-          - broken: "{{ return_timeout is defined and return_timeout | int(-1) < 0 }}"
-            words: return_timeout is not a number of seconds. Write, for example, -e return_timeout=600.
           - broken: "{{ __missing }}"
             words: The limit leaves out {{ __missing }}, and all web servers switch together. Run it without.
 
@@ -68,7 +65,7 @@
 
     - name: Wait for servers that were lost during the release
       ansible.builtin.include_tasks: tasks/wait_for_lost_servers.yml
-      when: __missing | length > 0 and return_timeout | default(300) | int > 0
+      when: __missing | length > 0 and lookup('lvs.ha_web.argument', 'return_timeout') > 0
 
     - name: List the servers that missed the release
       ansible.builtin.debug:

@@ -1,16 +1,19 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Takes real servers out of the pool until restore.yml puts them back: ansible-playbook lvs.ha_web.drain -e node=web2
-# They get no new connection and finish those that they have; reloads, restarts and failovers do not change that.
+# What it does and takes: docs/playbooks.md.
 ---
+- name: Check the arguments
+  ansible.builtin.import_playbook: plays/arguments.yml
+  vars: {__playbook: drain}
+
 - name: Validate the topology
   ansible.builtin.import_playbook: plays/topology.yml
   tags: [always]
   vars:
     multiple_clusters: true
-    works_on: "{{ node | default('') | split(',') | map('trim') }}"
+    works_on: "{{ lookup('lvs.ha_web.argument', 'node') or [] }}"
 
-- name: Check the arguments
+- name: Compare the arguments with the inventory
   hosts: all
   gather_facts: false
   tasks:
@@ -18,7 +21,7 @@
       ansible.builtin.import_tasks: tasks/check_node_names.yml
 
 - name: Drain servers one at a time
-  hosts: "{{ node | default('nobody') }}"
+  hosts: "{{ lookup('lvs.ha_web.argument', 'node') or [] }}"
   gather_facts: false
   serial: 1
   any_errors_fatal: true

@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Has all web servers answer with a maintenance page and status 503, or ends that: docs/applications.md.
-#   application  names, with commas between them
-#   state        on or off
-#   message      a text for the page
-#   page         in its place, an HTML file on the controller
+# What it does and takes: docs/playbooks.md.
 ---
+- name: Check the arguments
+  ansible.builtin.import_playbook: plays/arguments.yml
+  vars: {__playbook: maintenance}
+
 - name: Validate the topology
   ansible.builtin.import_playbook: plays/topology.yml
   vars:
@@ -17,20 +17,17 @@
   vars_files: [vars/applications.yml]
   vars:
     application_names: "{{ __chosen }}"
-    maintenance_state: "{{ state | default('') | string | lower }}"
-    maintenance_on: "{{ maintenance_state in ('on', 'true', 'yes') }}"
+    maintenance_on: "{{ lookup('lvs.ha_web.argument', 'state') }}"
     maintenance_file: "{{ page | default('') | lvs.ha_web.controller_path }}"
     maintenance_page: "{{ lookup('ansible.builtin.file', maintenance_file) if maintenance_file is file
       else lookup('ansible.builtin.template', 'maintenance.html.j2') }}"
   tasks:
-    - name: Check the arguments
+    - name: Compare the arguments with the applications
       ansible.builtin.import_tasks: tasks/check_application_arguments.yml
       vars:
         rules:
           - broken: "{{ application is not defined and __known | length > 1 }}"
             words: "Say which of {{ __known | join(', ') }}: -e application=NAME."
-          - broken: "{{ not maintenance_on and maintenance_state not in ('off', 'false', 'no') }}"
-            words: Say -e state=on or -e state=off.
           - broken: "{{ page is defined and maintenance_file is not file }}"
             words: "page: there is no file {{ maintenance_file }}. Correct the path."
           - broken: "{{ maintenance_page is search('[\\x00\\udc80-\\udcff]') }}"

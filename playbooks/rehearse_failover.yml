@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
+# What it does and takes: docs/playbooks.md.
 ---
-# Breaks a host for real, by default the one that holds the VIP, measures from outside what clients see of it, puts it
-# right, and writes a report. docs/rehearsal.md has the variables.
+- name: Check the arguments
+  ansible.builtin.import_playbook: plays/arguments.yml
+  vars: {__playbook: rehearse_failover}
 
 - name: Validate the topology
   ansible.builtin.import_playbook: plays/topology.yml

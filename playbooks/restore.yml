@@ -1,17 +1,19 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Puts real servers back that drain.yml has taken out, when they pass their health checks:
-#   ansible-playbook lvs.ha_web.restore -e node=web2
-# With -e weight=3 a server gets that weight in place of the declared one, until the next restore.
+# What it does and takes: docs/playbooks.md.
 ---
+- name: Check the arguments
+  ansible.builtin.import_playbook: plays/arguments.yml
+  vars: {__playbook: restore}
+
 - name: Validate the topology
   ansible.builtin.import_playbook: plays/topology.yml
   tags: [always]
   vars:
     multiple_clusters: true
-    works_on: "{{ node | default('') | split(',') | map('trim') }}"
+    works_on: "{{ lookup('lvs.ha_web.argument', 'node') or [] }}"
 
-- name: Check the arguments
+- name: Compare the arguments with the inventory
   hosts: all
   gather_facts: false
   tasks:
@@ -19,7 +21,7 @@
       ansible.builtin.import_tasks: tasks/check_node_names.yml
 
 - name: Restore servers one at a time
-  hosts: "{{ node | default('nobody') }}"
+  hosts: "{{ lookup('lvs.ha_web.argument', 'node') or [] }}"
   gather_facts: false
   serial: 1
   any_errors_fatal: true

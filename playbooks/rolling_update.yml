@@ -1,28 +1,23 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Updates servers in batches, each out of the pool meanwhile, so that no client notices:
-#   ansible-playbook lvs.ha_web.rolling_update
-#   ansible-playbook lvs.ha_web.rolling_update -e tier=directors
-# It stops at the first server that is not well afterwards; that one stays out of the pool, the others serve. The next
-# run takes up where this one has ended.
-#   tier             web, directors, or another tier of the cluster
-#   batch            how many web servers at once
-#   update_roles     what is applied to each
-#   update_packages  packages that are brought to their newest version first
-#   update_tasks     a file of tasks that come before the roles
+# What it does and takes: docs/playbooks.md.
 ---
+- name: Check the arguments
+  ansible.builtin.import_playbook: plays/arguments.yml
+  vars: {__playbook: rolling_update}
+
 - name: Validate the topology
   ansible.builtin.import_playbook: plays/topology.yml
   tags: [always]
   vars:
-    works_on: "{{ ha_web_topology.groups[tier | default('web')] | default([]) }}"
+    works_on: "{{ ha_web_topology.groups[lookup('lvs.ha_web.argument', 'tier')] | default([]) }}"
 
-- name: Check the arguments
+- name: Compare the arguments with the inventory
   hosts: all
   gather_facts: false
   vars:
     tiers: "{{ ha_web_topology.tiers | selectattr('roles') | items2dict('name', 'roles') }}"
-    wanted: "{{ tier | default('web') }}"
+    wanted: "{{ lookup('lvs.ha_web.argument', 'tier') }}"
   tasks:
     - name: Check tier, batch and update_tasks
       lvs.ha_web.fail:
@@ -34,11 +29,10 @@
           | min | default(0) }}"
         holders: "{{ ha_web_topology.groups.web | select('in', ha_web_topology.groups.database
           + ha_web_topology.groups.arbitrator + ha_web_topology.groups.replicated_storage) }}"
-        size: "{{ batch | default(1) | int }}"
+        size: "{{ lookup('lvs.ha_web.argument', 'batch') }}"
         error: "{{ 'tier ' ~ wanted ~ ' is unknown. Known are: ' ~ tiers | join(', ') ~ '.' if wanted not in tiers
           else 'tier ' ~ wanted ~ ' has no host in this inventory.'
           if not ha_web_topology.groups[wanted] and (wanted != 'web' or not ha_web_topology.virtual_services)
-          else 'batch ' ~ batch ~ ' is not a number of servers.' if size < 1
           else 'batch ' ~ size ~ ' would take all ' ~ smallest ~ ' servers of a service out at once. Make it smaller.'
           if wanted == 'web' and size >= smallest
           else 'batch ' ~ size ~ ' could take two of ' ~ holders | join(', ') ~ ', which hold data. Remove it.'
@@ -76,7 +70,7 @@
 - name: Update servers in batches
   hosts: "{{ ['ha_web_update_servers'] | select('in', groups) }}"
   gather_subset: ["!all", "!min", distribution, network, platform]
-  serial: "{{ batch | default(1) | int if tier | default('web') == 'web' else 1 }}"
+  serial: "{{ lookup('lvs.ha_web.argument', 'batch') if lookup('lvs.ha_web.argument', 'tier') == 'web' else 1 }}"
   any_errors_fatal: true
   tasks:
     - name: Claim the cluster

@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Moves VIPs from the director that holds them to another, which costs no request, and back:
-#   ansible-playbook lvs.ha_web.switchover
-#   ansible-playbook lvs.ha_web.switchover -e back=true
-# The director is a backup from then on, also after a restart, until they are moved back. With -e director=lvs1 it is
-# this one that gives its VIPs up.
+# What it does and takes: docs/playbooks.md.
 ---
+- name: Check the arguments
+  ansible.builtin.import_playbook: plays/arguments.yml
+  vars: {__playbook: switchover}
+
 - name: Validate the topology
   ansible.builtin.import_playbook: plays/topology.yml
   tags: [always]
@@ -38,13 +38,13 @@
         fail_msg: "{{ wrong }}"
       run_once: true
       vars: &plan
-        back_wanted: "{{ back | default(false) | bool }}"
+        back_wanted: "{{ lookup('lvs.ha_web.argument', 'back') }}"
         known: "{{ ha_web_topology.groups.directors | map('extract', hostvars) }}"
         holders: "{{ known | selectattr('ha_web_vips_held', 'defined') | selectattr('ha_web_vips_held')
           | map(attribute='inventory_hostname') }}"
         resting: "{{ known | selectattr('switchover_standby.stdout', 'defined')
           | selectattr('switchover_standby.stdout', 'eq', '1') | map(attribute='inventory_hostname') }}"
-        named: "{{ director | default('') }}"
+        named: "{{ lookup('lvs.ha_web.argument', 'director') or '' }}"
         wrong: "{{ named ~ ' is not a director. Directors are: ' ~ ha_web_topology.groups.directors | join(', ') ~ '.'
           if named and named not in ha_web_topology.groups.directors
           else '' if back_wanted

@@ -1,63 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
+# What it does and takes: docs/playbooks.md.
 ---
-# Takes the cluster, or the nodes of --limit, back to what the roles found. Document roots, shared folders and what is
-# in them stay. Without -e uninstall_confirm=true nothing is done.
-# site.yml imports it. So no tag of it is another's: --tags nginx would uninstall. And roles are included, not imported:
-# the check of their arguments has the tag always, and would be part of every run of site.yml. One play, for each would
-# show there.
-
-- name: Validate the topology
-  ansible.builtin.import_playbook: plays/topology.yml
-
+- name: Check the arguments
+  ansible.builtin.import_playbook: plays/arguments.yml
+  vars: {__playbook: uninstall}
 - name: Uninstall
-  hosts: "{{ groups | lvs.ha_web.cluster_groups(retired=true) }}"
-  gather_subset: ["!all", "!min", distribution, network, platform]
-  any_errors_fatal: true
-  vars:
-    # Nothing is installed here.
-    packages_installed: {}
-    packages_restore_later: true
-  tasks:
-    - name: Check that uninstall_confirm is set
-      lvs.ha_web.assert:
-        that: ansible_check_mode or uninstall_confirm | default(false) | bool
-        fail_msg: >-
-          This removes the cluster's services from {{ ansible_play_hosts_all | join(', ') }}. Nothing was changed. If
-          you mean it, add -e uninstall_confirm=true; --check shows what would go.
-      run_once: true
-
-    - name: Check that no host that stays depends on these
-      ansible.builtin.include_tasks: "{{ item }}"
-      loop: "{{ q('ansible.builtin.fileglob', 'tasks/uninstall_checks/*.yml') | sort }}"
-      loop_control:
-        label: "{{ item | basename }}"
-      when: not uninstall_force | default(false) | bool
-
-    - name: Claim the cluster
-      ansible.builtin.import_tasks: tasks/claim.yml
-
-    # First, so that nobody acts on what is about to go.
-    - name: Remove monitoring
-      ansible.builtin.include_role:
-        name: lvs.ha_web.{{ item }}
-        tasks_from: uninstall
-      loop: [monitor, exporter]
-
-    - name: Remove scheduled tasks, workers and backups
-      ansible.builtin.include_role:
-        name: lvs.ha_web.{{ item }}
-        tasks_from: uninstall
-      loop: [scheduler, backup]
-      when: inventory_hostname in ha_web_topology.groups.web + ha_web_topology.groups.retired
-
-    # From the clients inwards, so nothing that still runs depends on what goes.
-    - name: Uninstall each tier
-      ansible.builtin.include_tasks: tasks/uninstall_tier.yml
-      loop: "{{ ha_web_topology.tiers }}"
-      loop_control:
-        loop_var: uninstall_tier
-        label: "{{ uninstall_tier.name }}"
-
-    - name: Release the claim
-      ansible.builtin.import_tasks: tasks/release_claim.yml
+  ansible.builtin.import_playbook: plays/uninstall.yml

@@ -1,7 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Checks what the inventory declares and summarises it. No host is asked.
+# What it does and takes: docs/playbooks.md.
 ---
+- name: Check the arguments
+  ansible.builtin.import_playbook: plays/arguments.yml
+  vars: {__playbook: validate}
+
 - name: Validate the topology
   ansible.builtin.import_playbook: plays/topology.yml
   tags: [always]

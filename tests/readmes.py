@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Write into each role's README, between two marks, what its argument_specs say: every entry point and variable."""
+"""Write between two marks what is declared: each role's variables, and the arguments of the playbooks."""
 
 from __future__ import annotations
 
@@ -14,8 +14,9 @@ from antsibull_docs_parser.format import format_paragraphs
 from antsibull_docs_parser.md import MDFormatter
 from antsibull_docs_parser.parser import Context, parse
 
-ROLES = Path(__file__).resolve().parents[1] / "roles"
+REPO = Path(__file__).resolve().parents[1]
 BEGIN = "<!-- What follows is written by `make readmes` from meta/argument_specs.yml. -->"
+BEGIN_PLAYBOOKS = BEGIN.replace("argument_specs", "arguments")
 END = "<!-- The end of what `make readmes` writes. -->"
 COLLECTION = "lvs.ha_web."
 LONGEST_CELL = 40
@@ -104,6 +105,8 @@ def _description(option: Spec) -> str:
     text = _prose(option.get("description"), "<br>")
     if choices := option.get("choices"):
         text += "<br>One of " + ", ".join(_code(_flow(choice)) for choice in choices) + "."
+    if "min" in option:
+        text += f"<br>From {option['min']} to {option['max']}." if "max" in option else f"<br>At least {option['min']}."
     if aliases := option.get("aliases"):
         text += "<br>Also called " + ", ".join(_code(alias) for alias in aliases) + "."
     return text
@@ -146,29 +149,52 @@ def variables(entry_points: dict[str, Spec]) -> str:
     return "\n\n".join(parts)
 
 
+def arguments(playbooks: dict[str, Spec]) -> str:
+    """Return the Markdown of all playbooks."""
+    parts = []
+    for name, spec in playbooks.items():
+        parts += [
+            f"## {name}",
+            _prose(spec["description"], "\n\n"),
+            *(_tables(spec["options"]) if "options" in spec else ()),
+        ]
+        if borrowed := spec.get("borrows"):
+            parts.append(f"It also reads {', '.join(map(_code, borrowed))}.")
+    return "\n\n".join(parts)
+
+
+def _between(page: str, begin: str, text: str) -> str:
+    before, _mark, rest = page.partition(begin)
+    _old, _mark, after = rest.partition(END)
+    return f"{before.rstrip()}\n\n{begin}\n\n{text}\n\n{END}\n{after.removeprefix(chr(10))}"
+
+
 def rewritten(readme: str, entry_points: dict[str, Spec]) -> str:
     """Return a README with what stands between its marks replaced; one without them gets them at its end."""
-    before, _mark, rest = readme.partition(BEGIN)
-    _old, _mark, after = rest.partition(END)
-    return f"{before.rstrip()}\n\n{BEGIN}\n\n{variables(entry_points)}\n\n{END}\n{after.removeprefix(chr(10))}"
+    return _between(readme, BEGIN, variables(entry_points))
 
 
 def changes() -> Iterator[tuple[Path, str]]:
-    """Yield each README that is not what it should be, and what it should be."""
-    for specs in sorted(ROLES.glob("*/meta/argument_specs.yml")):
+    """Yield each page that is not what it should be, and what it should be."""
+    for specs in sorted(REPO.glob("roles/*/meta/argument_specs.yml")):
         readme = specs.parents[1] / "README.md"
         present = readme.read_text(encoding="utf-8")
         wanted = rewritten(present, yaml.safe_load(specs.read_text(encoding="utf-8"))["argument_specs"])
         if wanted != present:
             yield readme, wanted
+    page = REPO / "docs/playbooks.md"
+    present = page.read_text(encoding="utf-8")
+    declared = yaml.safe_load((REPO / "meta/arguments.yml").read_text(encoding="utf-8"))
+    if (wanted := _between(present, BEGIN_PLAYBOOKS, arguments(declared))) != present:
+        yield page, wanted
 
 
 def drift() -> str:
-    """Return a line for each README that is not what its role's argument_specs say."""
-    return "\n".join(f"{path.relative_to(ROLES.parent)}: run make readmes" for path, _wanted in changes())
+    """Return a line for each page that is not what the declarations say."""
+    return "\n".join(f"{path.relative_to(REPO)}: run make readmes" for path, _wanted in changes())
 
 
 if __name__ == "__main__":
     for path, text in changes():
         path.write_text(text, encoding="utf-8")
-        print(path.relative_to(ROLES.parent))
+        print(path.relative_to(REPO))

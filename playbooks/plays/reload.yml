@@ -5,7 +5,7 @@
 - name: Reload web servers one at a time
   hosts: "{{ ['ha_web_to_reload'] | select('in', groups) }}"
   gather_facts: false
-  serial: "{{ batch | default(1) | int }}"
+  serial: "{{ lookup('lvs.ha_web.argument', 'batch') }}"
   any_errors_fatal: true
   vars:
     __web_in_transition: true

@@ -57,7 +57,7 @@
   ansible.builtin.import_playbook: backup/deploy.yml
   vars: *prepared
 - name: Uninstall, only with its tag
-  ansible.builtin.import_playbook: ../uninstall.yml
+  ansible.builtin.import_playbook: uninstall.yml
   tags: [never, uninstall]
 - name: Release the claim, and verify the services
   ansible.builtin.import_playbook: verify.yml

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# Every playbook begins with it.
+# Every playbook that works on a cluster imports it.
 #   works_on           hosts of which the playbook needs one at least
 #   multiple_clusters  whether it can work on several clusters in one run
 # The role is included, not imported: the check of its arguments has the tag always, and would be part of every run of

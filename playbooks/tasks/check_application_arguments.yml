@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # Refuses unknown applications, and the first of the playbook's own rules that is broken.
 ---
-- name: Check the arguments
+- name: Compare the arguments with the applications
   lvs.ha_web.fail:
     msg: "{{ refusals[0].words }} Nothing was changed."
   run_once: true
@@ -13,6 +13,5 @@
       - broken: "{{ not __known }}"
         words: No application is declared. Write one in ha_web_applications, and run lvs.ha_web.site.
       - broken: "{{ not __chosen or __chosen is not subset(__known) }}"
-        words: "There is no application '{{ application | default('') }}'. Use: {{ __known | join(', ') }}."
-      - broken: "{{ _raw_params is defined }}"
-        words: Ansible has cut a value of -e at its first space. Quote it twice, as in -e "NAME='two words'".
+        words: "There is no application '{{ __chosen | difference(__known) | join(', ') }}'.
+          Use: {{ __known | join(', ') }}."

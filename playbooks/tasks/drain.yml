@@ -1,11 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # Takes a host, or the node that is given, out of the pool of every director.
-#   drain_state    drained, or updating for an update that puts it back
-#   drain_timeout  seconds that its connections get
-#   drain_force    also the last server of a service
-#   drain_services names of virtual services; all of them where it is empty
-#   drain_reload   units of systemd on the node that close connections at rest when they are reloaded
+#   drain_state  drained, or updating for an update that puts it back
 ---
 - name: Find the reachable directors
   ansible.builtin.import_tasks: ping_directors.yml
@@ -15,9 +11,9 @@
   lvs.ha_web.real_server: &drain
     name: "{{ inventory_hostname }}"
     state: "{{ drain_state | default('drained') }}"
-    services: "{{ drain_services | default([]) }}"
+    services: "{{ lookup('lvs.ha_web.argument', 'drain_services') }}"
     virtual_services: "{{ ha_web_topology.virtual_services }}"
-    force: "{{ drain_force | default(false) }}"
+    force: "{{ lookup('lvs.ha_web.argument', 'drain_force') }}"
     deployed_only: "{{ __web_in_transition | default(false) }}"
   check_mode: true
   changed_when: false
@@ -29,7 +25,7 @@
   lvs.ha_web.assert:
     that:
       - ha_web_answering | length > 0
-      - unheld | length == 0 or drain_force | default(false) | bool
+      - unheld | length == 0 or lookup('lvs.ha_web.argument', 'drain_force')
     fail_msg: >-
       {{ silent }} cannot be reached, and may hold the VIP of {{ unheld | join(', ') or 'all services' }}:
       {{ inventory_hostname }} would get new connections all the same. Nothing was changed. Fix {{ silent }} first, or
@@ -53,7 +49,7 @@
   ansible.builtin.shell:
     # The module would start it where it does not run.
     cmd: if systemctl is-active --quiet {{ item }}; then systemctl reload {{ item }} && echo reloaded; fi
-  loop: "{{ drain_reload | default(['nginx']) }}"
+  loop: "{{ lookup('lvs.ha_web.argument', 'drain_reload') }}"
   register: drain_reloaded
   changed_when: drain_reloaded.stdout | default('') == 'reloaded'
   # A server that is gone has no connections.
@@ -61,12 +57,12 @@
   ignore_unreachable: true
   # Otherwise one unreachable host ends the play for all.
   ignore_errors: true
-  when: drain_services | default([]) | length == 0
+  when: lookup('lvs.ha_web.argument', 'drain_services') | length == 0
 
 - name: Wait for active connections to end
   lvs.ha_web.real_server:
     <<: *drain
-    drain_timeout: "{{ drain_timeout | default(60) }}"
+    drain_timeout: "{{ lookup('lvs.ha_web.argument', 'drain_timeout') }}"
   delegate_to: "{{ item }}"
   loop: "{{ ha_web_answering }}"
   register: drain_done
@@ -76,7 +72,7 @@
 - name: Check whether the remaining connections are idle
   lvs.ha_web.real_server:
     <<: *drain
-    silence: &drain_idle "{{ drain_timeout | default(60) | float / 2 }}"
+    silence: &drain_idle "{{ lookup('lvs.ha_web.argument', 'drain_timeout') / 2 }}"
   delegate_to: "{{ item }}"
   loop: "{{ drain_done.results | rejectattr('drained') | map(attribute='item') }}"
   register: drain_late

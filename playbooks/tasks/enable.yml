@@ -1,9 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # Puts a host back into the pool of every director.
-#   restore_timeout   seconds that it gets to pass its health checks
-#   restore_services  names of virtual services; all of them where it is empty
-#   weight            in place of the declared one
 ---
 - name: Find the reachable directors
   ansible.builtin.import_tasks: ping_directors.yml
@@ -17,17 +14,18 @@
   lvs.ha_web.real_server:
     name: "{{ inventory_hostname }}"
     state: enabled
-    weight: "{{ weight | default(omit) }}"
-    services: "{{ restore_services | default([]) }}"
+    weight: "{{ omit if restore_weight is none else restore_weight }}"
+    services: "{{ lookup('lvs.ha_web.argument', 'restore_services') }}"
     virtual_services: "{{ ha_web_topology.virtual_services }}"
     deployed_only: "{{ __web_in_transition | default(false) }}"
     # So long a director may take to notice that it is not.
     healthy: "{{ restore_healthy }}"
-    timeout: "{{ [restore_timeout | default(60) | float, restore_healthy | float * 2] | max }}"
+    timeout: "{{ [lookup('lvs.ha_web.argument', 'restore_timeout'), restore_healthy | float * 2] | max }}"
   delegate_to: "{{ item }}"
   loop: "{{ ha_web_answering }}"
   register: restore_done
   vars:
+    restore_weight: "{{ lookup('lvs.ha_web.argument', 'weight') }}"
     restore_healthy: "{{ ha_web_topology.virtual_services | map(attribute='ejection_content_s') | max + 0.5 }}"
 
 - name: Record the result

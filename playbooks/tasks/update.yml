@@ -1,15 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-# What rolling_update.yml does to a server; its variables are described there.
+# What rolling_update.yml does to a server.
 ---
 - name: Upgrade update_packages
   ansible.builtin.apt:
-    name: "{{ update_packages }}"
+    name: "{{ lookup('lvs.ha_web.argument', 'update_packages') }}"
     state: latest
     only_upgrade: true
     update_cache: true
     install_recommends: false
-  when: update_packages | default([]) | length > 0
+  when: lookup('lvs.ha_web.argument', 'update_packages') | length > 0
 
 - name: Run update_tasks
   ansible.builtin.include_tasks: "{{ update_tasks | lvs.ha_web.controller_path }}"
@@ -20,7 +20,8 @@
     name: "{{ update_role }}"
     # A role may build on what the one before has found.
     public: true
-  loop: "{{ update_roles | default(__update_roles | map('regex_replace', '^', 'lvs.ha_web.')) }}"
+  loop: "{{ lookup('lvs.ha_web.argument', 'update_roles') if update_roles is defined
+    else __update_roles | map('regex_replace', '^', 'lvs.ha_web.') }}"
   loop_control:
     loop_var: update_role
 

@@ -11,7 +11,7 @@
   block:
     - name: Wait for the connection, at most return_timeout
       ansible.builtin.wait_for_connection:
-        timeout: "{{ return_timeout | default(300) | int }}"
+        timeout: "{{ lookup('lvs.ha_web.argument', 'return_timeout') }}"
       delegate_to: "{{ item }}"
       loop: "{{ missing }}"
       register: deploy_waited

@@ -3,5 +3,5 @@
 # Of the playbooks that take -e application=NAME.
 ---
 __known: "{{ ha_web_topology.applications | list }}"
-__chosen: "{{ application | default(__known) | string | regex_findall('[\\w.-]+') }}"
+__chosen: "{{ lookup('lvs.ha_web.argument', 'application') if application is defined else __known }}"
 __missing: "{{ ha_web_topology.groups.web | reject('in', ansible_play_hosts) | join(', ') }}"

@@ -15,26 +15,26 @@ __rehearse_read: |
 __rehearse_folder: /run/ha-web-rehearsal
 __rehearse_watch: ha-web-rehearsal-watch
 
-__rehearse_node: "{{ rehearse_node | default('', true) | trim }}"
+__rehearse_node: "{{ lookup('lvs.ha_web.argument', 'rehearse_node') | default('', true) | trim }}"
 __rehearse_hosts: "{{ (ha_web_topology.groups.directors + [__rehearse_node] | select('in', ha_web_topology.groups.all))
   | unique }}"
 __rehearse_options:
-  kill: "{{ rehearse_kill | default('interface' if __rehearse_node else 'keepalived') }}"
+  kill: "{{ lookup('lvs.ha_web.argument', 'rehearse_kill') or ('interface' if __rehearse_node else 'keepalived') }}"
   node: "{{ __rehearse_node }}"
-  director: "{{ rehearse_director | default('') }}"
-  service: "{{ rehearse_service | default('') }}"
-  probe: "{{ rehearse_probe | default('') }}"
-  path: "{{ rehearse_path | default('/') }}"
-  host: "{{ rehearse_host | default('') }}"
-  rate: "{{ rehearse_rate | default(100) }}"
-  timeout: "{{ rehearse_timeout | default(0.8) }}"
-  tolerance: "{{ rehearse_tolerance | default(0.25) }}"
-  baseline_s: "{{ rehearse_baseline_s | default(5) }}"
-  settle_s: "{{ rehearse_settle_s | default(2) }}"
-  down_s: "{{ rehearse_down_s | default(10) }}"
-  return_s: "{{ rehearse_return_s | default(600) }}"
+  director: "{{ lookup('lvs.ha_web.argument', 'rehearse_director') or '' }}"
+  service: "{{ lookup('lvs.ha_web.argument', 'rehearse_service') or '' }}"
+  probe: "{{ lookup('lvs.ha_web.argument', 'rehearse_probe') or '' }}"
+  path: "{{ lookup('lvs.ha_web.argument', 'rehearse_path') }}"
+  host: "{{ lookup('lvs.ha_web.argument', 'rehearse_host') or '' }}"
+  rate: "{{ lookup('lvs.ha_web.argument', 'rehearse_rate') }}"
+  timeout: "{{ lookup('lvs.ha_web.argument', 'rehearse_timeout') }}"
+  tolerance: "{{ lookup('lvs.ha_web.argument', 'rehearse_tolerance') }}"
+  baseline_s: "{{ lookup('lvs.ha_web.argument', 'rehearse_baseline_s') }}"
+  settle_s: "{{ lookup('lvs.ha_web.argument', 'rehearse_settle_s') }}"
+  down_s: "{{ lookup('lvs.ha_web.argument', 'rehearse_down_s') }}"
+  return_s: "{{ lookup('lvs.ha_web.argument', 'rehearse_return_s') }}"
   limit: "{{ ansible_limit | default('') }}"
-__rehearse_confirmed: "{{ rehearse_confirm | default(false) | bool }}"
+__rehearse_confirmed: "{{ lookup('lvs.ha_web.argument', 'rehearse_confirm') }}"
 
 # Of a command with its task; what was asserted speaks for itself.
 __rehearse_failed: "{{ ansible_failed_task.name ~ ': ' ~ ansible_failed_result.msg ~ ' ' ~ ansible_failed_result.stderr
@@ -43,4 +43,4 @@ __rehearse_failed: "{{ ansible_failed_task.name ~ ': ' ~ ansible_failed_result.m
   | default(ansible_failed_task.name) }}"
 
 __rehearse_here: "{{ '.' | lvs.ha_web.controller_path }}"
-__rehearse_out: "{{ rehearse_out | default('ha-web-rehearsal', true) | lvs.ha_web.controller_path }}"
+__rehearse_out: "{{ lookup('lvs.ha_web.argument', 'rehearse_out') | lvs.ha_web.controller_path }}"

@@ -44,3 +44,8 @@ def ignored_in_inventory(name: bytes) -> bool:
 def remote_shell(connection: Any) -> Any:
     """Return the shell plugin. It alone knows the remote ``tmpdir``, which Ansible's own actions also take from it."""
     return connection._shell
+
+
+def given_variables(task: Any) -> dict[str, Any]:
+    """Return those of the task's play and of -e, untemplated. Among all variables nothing tells them apart."""
+    return {**task.get_play().vars, **task.get_variable_manager().extra_vars}

@@ -22,7 +22,7 @@ _ALIKE = 0.9
 
 
 @cache
-def _known() -> dict[str, str]:
+def role_variables() -> dict[str, str]:
     """Return the variables of all roles, each with its role."""
     return {
         name: file.parents[1].name
@@ -36,7 +36,7 @@ def misspelt(names: Iterable[str]) -> Iterator[str]:
     """Yield a sentence for each that is not ours, but is like one of ours or belongs to a role like ours."""
     for written in names:
         name = written.lower().replace("-", "_")
-        if written in _known() or name.startswith(("ansible_", "_")):
+        if written in role_variables() or name.startswith(("ansible_", "_")):
             continue
         if near := _meant(name):
             yield f"{written} is not a variable of lvs.ha_web. Did you mean {near}?"
@@ -51,7 +51,7 @@ def misspelt(names: Iterable[str]) -> Iterator[str]:
 def _meant(name: str) -> str:
     if found := equivalent(name):
         return found
-    alike = difflib.get_close_matches(name, [one for one in _known() if one[0] == name[:1]], 1, _ALIKE)
+    alike = difflib.get_close_matches(name, [one for one in role_variables() if one[0] == name[:1]], 1, _ALIKE)
     if not alike and name.startswith("ha_web_"):
         key = meant(name.removeprefix("ha_web_"), SERVICE_KEYS, 0.85)
         return f"the key {key} of a service in ha_web_virtual_services" if key else ""
@@ -66,13 +66,13 @@ def unread_variables(groups: Mapping[str, Sequence[str]], written: Written) -> I
     yield from sorted({words for own in hosts for name in own if (words := other_form(name, own[name]))})
     names = {name for own in hosts for name in own}
     doubts = {name: found for name in names if (found := [*misspelt([name]), *_misplaced(name, tiers, names)])}
-    for name in sorted(unused(doubts, hosts, _known()) if doubts else ()):
+    for name in sorted(unused(doubts, hosts, role_variables()) if doubts else ()):
         yield from doubts[name]
 
 
 def _misplaced(name: str, tiers: Mapping[str, Collection[str]], names: Collection[str]) -> Iterator[str]:
     """Of our variables, those whose role does not run where they are set."""
-    role = _known().get(name, "")
+    role = role_variables().get(name, "")
     for tier, seen in tiers.items():
         if GROUPS.get(role) == (tier,) and seen and name not in seen:
             yield f"{name} is set for no host of the group {tier}, where it is read. Set it there."

@@ -151,7 +151,7 @@ def test_live_weight(cluster: Cluster) -> None:
 @pytest.mark.parametrize(
     ("name", "arguments", "words"),
     [
-        ("drain", (), "Say which node: -e node=web1, or several with commas between. Real servers are: web1, web2"),
+        ("drain", (), "node: is missing."),
         ("drain", ("node=web9",), "web9 is not in the inventory."),
         ("drain", ("node=client",), "client is not a real server of any virtual service."),
         ("drain", ("node=lvs1",), "lvs1 is a director. Its VIPs move by switchover.yml -e director=lvs1."),

@@ -129,13 +129,11 @@ def refused(cluster: Cluster, /, **wishes: Any) -> str:
 
 @pytest.mark.soak
 def test_wrong_wishes_are_told_at_once(cluster: Cluster, out: Path) -> None:
-    said = refused(cluster, out=str(out), confirm=True, kill="bang", director="lvs9", probe="web1", rate=5000)
+    said = refused(cluster, out=str(out), confirm=True, director="lvs9", probe="web1")
     for words in (
         "Nothing was broken.",
-        "rehearse_kill is 'bang'. It must be keepalived, interface or host.",
         "rehearse_director is lvs9. The directors are lvs1, lvs2.",
         "web1 is the probe host, and is in the group web.",
-        "rehearse_rate is 5000. It must be from 10 to 1000.",
     ):
         assert words in said
 

@@ -6,12 +6,12 @@
   vars:
     works_on: "{{ ha_web_topology.groups.web }}"
 
-- name: Check the arguments
+- name: Compare the arguments with the inventory
   hosts: all
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Check the arguments
+    - name: Check what is asked for
       lvs.ha_web.assert:
         that: not errors
         fail_msg: "{{ errors }}"

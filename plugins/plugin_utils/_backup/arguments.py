@@ -15,7 +15,6 @@ from .._role import Role
 from .._topology.declared.fields import names
 
 _JOBS = ("backup_now", "prove_now")
-_SWITCHES = (*_JOBS, "restore_site", "restore_overwrite", "restore_backup_first")
 _PARTS = ("restore_database", "restore_folder")
 _OPTIONS = ("restore_from", "restore_into", "restore_overwrite")
 _WHAT = "Say what to restore, with -e restore_database=NAME, restore_folder=PATH or restore_site=true."
@@ -30,11 +29,6 @@ def errors(role: Role) -> str:
 def _problems(role: Role) -> Iterator[Problem]:
     if not role.topology["backup"]["declared"]:
         yield Problem("ha_web_backup", "is not in the inventory.", "Declare the repository and its password there.")
-    for name in _SWITCHES:
-        try:
-            boolean(role.variable(name, False))
-        except TypeError:
-            yield Problem(name, f"{quote(role.variable(name))} is neither true nor false.", f"Write {name}=true.")
     jobs = [name for name in _JOBS if boolean(role.variable(name, False))]
     restores = [*filter(role.defines, _PARTS), *["restore_site"] * boolean(role.variable("restore_site", False))]
     if restores and len(restores + jobs) > 1:

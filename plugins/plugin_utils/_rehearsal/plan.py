@@ -11,19 +11,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ...module_utils._ipvs.model import endpoint
+from .._arguments import declared
 from .._topology.tiers import TIERS
 
-KILLS = ("keepalived", "interface", "host")
-# The limits of each option.
-_BETWEEN = {
-    "rate": (10, 1000),
-    "timeout": (0.05, 0.99),
-    "tolerance": (0, 60),
-    "baseline_s": (1, 60),
-    "settle_s": (1, 60),
-    "down_s": (2, 600),
-    "return_s": (10, 3600),
-}
+_ARGUMENTS = {name.removeprefix("rehearse_"): one for name, one in declared.options("rehearse_failover").items()}
+KILLS = _ARGUMENTS["kill"]["choices"]
+_BETWEEN = {name: (one["min"], one["max"]) for name, one in _ARGUMENTS.items() if "max" in one}
 NUMBERS = tuple(_BETWEEN)
 # What a bound is.
 _VRRP = (

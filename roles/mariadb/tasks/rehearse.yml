@@ -28,8 +28,7 @@
         that: not error
         fail_msg: "Nothing was broken. {{ error }}"
       vars:
-        error: "{{ 'rehearse_kill must be mariadb or network.' if __mariadb_kill not in faults
-          else 'The database has one member: no other could take over.' if mariadb_members | length < 2
+        error: "{{ 'The database has one member: no other could take over.' if mariadb_members | length < 2
           else 'All members must serve, and be in this run.' if not writer or __mariadb_hosts | length
           < mariadb_members | length or __mariadb_state.votes < __mariadb_config.voters | length
           else 'It would break ' ~ writer ~ ', and writes would wait for up to ' ~ limit_s ~ ' s.

@@ -216,6 +216,12 @@ argument_specs:
         description: The mail server that takes what PHP sends, with a port where it is not 25.
         version_added: 0.4.0
         type: str
+      ha_web_own_variables:
+        description:
+          - Names of your own extra variables that the playbooks would take for a wrong argument, such as C(target).
+        version_added: 0.6.0
+        type: list
+        elements: str
       ha_web_reload_in_turn:
         description:
           - Whether C(site) drains web servers one after the other before their daemons read what has changed. C(true)

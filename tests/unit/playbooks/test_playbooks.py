@@ -117,6 +117,36 @@ def test_release_that_is_not_clear(hosts: Path, option: str, words: str) -> None
     assert words in said
 
 
+@pytest.mark.parametrize(
+    ("name", "options", "words"),
+    [
+        ("uninstall", ["-e", "node=web2", "-e", "uninstall_confirm=true"], "To choose hosts, use --limit."),
+        ("site", ["-e", "{Node: web2}", "--tags=uninstall", "--limit=web", "--check"], "all hosts are uninstalled"),
+        ("deploy", ["-e", "rollback=true", "--tags=application"], "write -e back=true."),
+        ("adopt", ["-e", "write-to=site.yml"], "Write -e write_to="),
+    ],
+)
+def test_ignored_variable_stops_the_run(hosts: Path, name: str, options: list[str], words: str) -> None:
+    code, said = run(hosts, name, *options)
+    assert code and words in said, said
+    assert said.count("TASK [") == 1
+
+
+OWN = """
+- {import_playbook: lvs.ha_web.drain, tags: out, vars: {node: "{{ server }}"}}
+- {import_playbook: lvs.ha_web.uninstall, tags: [never, away], vars: {host: web2}}
+"""
+
+
+def test_imported_playbooks_are_checked_with_the_variables_of_their_import(hosts: Path) -> None:
+    own = hosts.with_name("own.yml")
+    own.write_text(OWN)
+    said = run(hosts, str(own), "-e", "server=lvs1")[1]
+    assert "lvs1 is a director" in said, said
+    code, said = run(hosts, str(own), "--tags=away", "-e", "server=web2", "-e", "uninstall_confirm=true")
+    assert code and "host: is no argument of uninstall" in said, said
+
+
 SESSIONS = """
 - hosts: web1
   gather_facts: false

@@ -149,7 +149,6 @@ def refusal(declared=True, hosts=("web1", "web2", "db1"), **given):
     ("given", "words"),
     [
         ({"declared": False}, "ha_web_backup: is not in the inventory"),
-        ({"backup_now": "now"}, 'backup_now: "now" is neither true nor false'),
         ({"restore_site": "yes", "prove_now": True}, "one thing at a time"),
         ({"restore_database": "shop", "restore_folder": "/srv"}, "one thing at a time"),
         ({"restore_from": "2026-05-17"}, "restore_from: is for a restore"),

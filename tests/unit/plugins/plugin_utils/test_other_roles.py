@@ -13,7 +13,7 @@ import pytest
 import yaml
 from ansible.template import trust_as_template
 from ansible_collections.lvs.ha_web.plugins.plugin_utils import _other_roles
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._misspelt import _known, misspelt, unread_variables
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._misspelt import misspelt, role_variables, unread_variables
 
 REPO = Path(__file__).resolve().parents[4]
 
@@ -44,7 +44,7 @@ def test_the_equivalent_is_named(theirs: str, ours: str) -> None:
 
 def test_equivalents_exist() -> None:
     named = {word for ours in _other_roles._ELSEWHERE for word in re.findall(r"\w+_\w+", ours)}
-    assert named - set(_known()) == {"real_servers"}
+    assert named - set(role_variables()) == {"real_servers"}
 
 
 @pytest.mark.parametrize(
