@@ -23,9 +23,10 @@ options:
     description:
       - V(health) asks GlusterFS whether all copies are equal.
       - V(definitions) returns the volumes' files, which hold passwords, so the task needs C(no_log).
+      - V(traces) looks for what tells of earlier shares, on any host of the cluster.
     type: list
     elements: str
-    choices: [health, definitions]
+    choices: [health, definitions, traces]
     default: []
   without:
     description: Bricks, or their addresses, that may be offline.
@@ -61,7 +62,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lvs.ha_web.plugins.module_utils._command import run
-from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs import health, layout, membership, state
+from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs import health, layout, membership, state, traces
 
 
 def _problems(module: AnsibleModule, volumes: dict[str, Any], watched: dict[str, Any]) -> Iterator[str]:
@@ -76,7 +77,7 @@ def main() -> None:
     module = AnsibleModule(
         {
             "root": {"type": "path", "default": "/srv/ha-web/bricks"},
-            "also": {"type": "list", "elements": "str", "choices": ["health", "definitions"], "default": []},
+            "also": {"type": "list", "elements": "str", "choices": ["health", "definitions", "traces"], "default": []},
             "without": {"type": "list", "elements": "str", "default": []},
         },
         supports_check_mode=True,
@@ -96,6 +97,7 @@ def main() -> None:
         watched=watched,
         problems=list(_problems(module, pool["volumes"], watched)) if "health" in also else [],
         definitions=membership.definitions(folder) if "definitions" in also else {},
+        traces=traces.traces() if "traces" in also else {},
     )
 
 

@@ -122,7 +122,7 @@ def _copy(module: AnsibleModule, stack: ExitStack, mount: Mount) -> bool:
         old = _open(module, stack, mounts.deployed(mount))
     except ShareError as error:
         there = new.entries()
-        if mirror.MARK in there or (not there and mounts.is_mounted(mount["path"])):
+        if mirror.MARK in there or (not there and (mount.get("replicated") or mounts.is_mounted(mount["path"]))):
             raise ShareError(f"the old {error} Or continue without its files: -e nfs_copy=false.") from error
         module.warn(f"No files were copied to {mount['source']}, as the old {error}")
         return False

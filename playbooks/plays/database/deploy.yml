@@ -9,6 +9,13 @@
   any_errors_fatal: true
   tags: [mariadb]
   tasks:
+    - name: Stop a former member's socket units
+      ansible.builtin.include_role:
+        name: lvs.ha_web.mariadb
+        tasks_from: stop_sockets
+        apply: {tags: [mariadb]}
+      when: ha_web_topology.database.members | length > 0 and 'ha_web_former_database' in group_names
+
     - name: Stop a former member or arbitrator
       ansible.builtin.systemd_service:
         name: "{{ ('ha_web_former_database' in group_names) | ternary('mariadb', 'ha-web-garbd') }}"

@@ -169,7 +169,8 @@ class Restorer:
         failures = []
         for record in self._leaving:
             now = node.unit_states(list(record.units), self._run)
-            for unit, was in record.units.items():
+            # A socket unit does not start while its service runs.
+            for unit, was in sorted(record.units.items(), key=lambda one: not one[0].endswith(".socket")):
                 try:
                     self._start_one(unit, was, now[unit])
                 except node.RefusedError as refused:

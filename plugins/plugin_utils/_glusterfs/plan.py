@@ -76,6 +76,8 @@ class Plan:
             "addresses": sorted({*self._hosts.values(), *self._peers}),
             "allowed": sorted({*self._hosts.values(), *self._peers, *clients}),
             "absent": self._absent,
+            "new": [one["share"] for name, one in self._shares.items() if name not in self._volumes],
+            "new_pool": not self._volumes,
             "replaced": [old for name in self._volumes for old, _new in self._replacements(name)],
             "peer_ids": [peer_id(one) for one in self._hosts.values()],
             "probing": self._probing(),

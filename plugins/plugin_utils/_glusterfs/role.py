@@ -14,12 +14,17 @@ from .._fields import Entry, Problems
 from .._role import Role
 from .._topology.storage.declared import ABSOLUTE, PATH
 from .._topology.storage.paths import belongs_to_the_system
-from . import audit
+from . import audit, signs
 from .plan import Plan, State, options
 
 
-def configure(role: Role, present: Sequence[str] = (), audited: State | None = None) -> dict[str, Any]:
-    """``present`` are the hosts that have read their state, ``audited`` is the state of this one."""
+def configure(
+    role: Role, present: Sequence[str] = (), audited: State | None = None, traces: signs.Traces | None = None
+) -> dict[str, Any]:
+    """``present`` are the hosts that have read their state, ``audited`` is the state of this one.
+
+    With the ``traces`` of all hosts, the errors are the new shares of the plan that seem to have had files.
+    """
     problems = Problems()
     _check_root(role, problems)
     reserve = problems.integer("glusterfs_disk_reserve", "", role["disk_reserve"], (1, 50), 5)
@@ -29,6 +34,8 @@ def configure(role: Role, present: Sequence[str] = (), audited: State | None = N
         problems.add(role.host, "is not in the group replicated_storage.", "Apply this role to its hosts only.")
     if problems.found:
         return {"errors": report(problems.found, "the settings of replicated storage", "nothing was changed")}
+    if traces is not None:
+        return {"errors": _lost_shares(role, traces)}
     if present:
         states = {host: role.hostvars[host]["__glusterfs_state"] for host in hosts if host in present}
         return Plan(hosts, shares, reserve, states).result()
@@ -50,6 +57,14 @@ def check_cluster(role: Role, problems: Problems) -> None:
     if len({str(role.hostvars[host].get("glusterfs_disk_reserve")) for host in hosts if host in role.hostvars}) > 1:
         remedy = "Set it once, for the group replicated_storage."
         problems.add("glusterfs_disk_reserve", "differs between the hosts, and is a setting of their volumes.", remedy)
+
+
+def _lost_shares(role: Role, traces: signs.Traces) -> str:
+    plan, topology = role.variable("__glusterfs_plan"), role.topology
+    paths = {one["name"]: one["path"] for node in topology["nodes"].values() for one in node["mounts"]}
+    new = {share: paths[share] for share in plan["new"] if share in paths}
+    found = list(signs.problems(new, traces, topology["groups"]["web"], plan["new_pool"]))
+    return report(found, "replicated storage", "it was not changed") if found else ""
 
 
 def _check_root(role: Role, problems: Problems) -> None:

@@ -4,3 +4,4 @@
 glusterfs_root: /srv/ha-web/bricks
 glusterfs_disk_reserve: 5
 glusterfs_heal_timeout: 3600
+glusterfs_new_shares: false

@@ -27,6 +27,11 @@ argument_specs:
         description: Seconds that a run waits until all copies are equal. Healing goes on afterwards.
         type: int
         default: 3600
+      glusterfs_new_shares:
+        description: Whether shares may begin empty although the cluster seems to have had their files. For C(-e).
+        version_added: 0.6.0
+        type: bool
+        default: false
   uninstall:
     short_description: Uninstall GlusterFS, and keep the bricks
     version_added: 0.5.0

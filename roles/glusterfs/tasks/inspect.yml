@@ -17,3 +17,7 @@
   # Each cluster's errors once.
   when: inventory_hostname not in (ansible_play_batch | select('in', ha_web_topology.replicated_storage.hosts))[1:]
   any_errors_fatal: true
+
+- name: Check the shares that get a new volume
+  ansible.builtin.include_tasks: check_new_shares.yml
+  when: __glusterfs_leads and __glusterfs_plan.new | length > 0 and not glusterfs_new_shares | bool

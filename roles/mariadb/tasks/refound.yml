@@ -8,6 +8,9 @@
     others: "{{ __mariadb_recovery.others }}"
     arbitrators: "{{ mariadb_arbitrators | list if __mariadb_leads else [] }}"
   block:
+    - name: Stop MariaDB's socket units
+      ansible.builtin.import_tasks: stop_sockets.yml
+
     - name: Stop MariaDB, so that no position changes
       ansible.builtin.systemd_service:
         name: mariadb

@@ -6,6 +6,10 @@
     host: "{{ inventory_hostname }}"
   register: __mariadb_leaver
 
+- name: Stop MariaDB's socket units
+  ansible.builtin.import_tasks: stop_sockets.yml
+  when: __mariadb_leaver.managed
+
 # One at a time, so that those that stay keep their quorum, and the last one knows that it has the newest data.
 # That one will found the cluster again, and no member can join a newer one that serves alone.
 - name: Stop the members with a newer Debian

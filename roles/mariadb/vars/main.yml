@@ -4,6 +4,9 @@
 __mariadb_steps:
   install:
     - apt: {name: [mariadb-server, mariadb-backup, nftables, python3-pymysql, zstd]}
+    # They would answer for a member that waits, which the others then wait for. A server that runs keeps its sockets.
+    - systemd_service: {name: "{item}", state: stopped, masked: true}
+      each: "{{ __mariadb_sockets }}"
     - file: {path: "{item}", state: directory}
       each: ["{{ __mariadb_programs | dirname }}", "{{ __mariadb_programs }}", /etc/systemd/system/mariadb.service.d]
     - file: {path: "{{ __mariadb_paths.folder }}", state: directory, group: mysql, mode: "0750"}
@@ -63,6 +66,7 @@ __mariadb_paths: "{{ __mariadb_config.paths }}"
 __mariadb_member: "{{ __mariadb_config.member | combine({'vip': __mariadb_former_vip} if __mariadb_former_vip
   | default('') else {}) }}"
 __mariadb_programs: /usr/local/lib/ha-web/database
+__mariadb_sockets: [mariadb.socket, mariadb-extra.socket]
 __mariadb_tmpfiles: /etc/tmpfiles.d/ha-web-database.conf
 __mariadb_settings_file: /etc/mysql/mariadb.conf.d/70-ha-web.cnf
 
