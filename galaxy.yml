@@ -6,10 +6,13 @@ version: 0.6.0
 readme: README.md
 authors:
   - The lvs.ha_web authors
-description: The highly available web stack of LVS (IPVS), keepalived, nginx, apache and php, deployed and proved.
+description: A highly available PHP or WordPress site on Debian, with load balancing by LVS and keepalived, nginx,
+  Apache, a MariaDB Galera database, replicated storage, certificates and backups.
 license:
   - GPL-3.0-or-later
-tags: [linux, networking, infrastructure, ha, loadbalancer, lvs, ipvs, keepalived, nginx, apache, php, nfs]
+tags: [linux, networking, infrastructure, database, storage, ha, loadbalancer, lvs, ipvs, keepalived, nginx, apache,
+       php, wordpress, mariadb, galera, nfs, glusterfs, backup]
+# Galaxy requires one. This one is a placeholder: set it before the first publication.
 repository: https://github.com/lvs/ha_web
 build_ignore:
   # The project's own: the lab, its tests and its tools.

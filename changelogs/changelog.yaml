@@ -1162,9 +1162,13 @@ releases:
         seem to be in different networks, and of variables that are meant for another
         project's role. If such a role reads one on the same hosts, set it in that
         role's play.
-      release_summary: A PHP site with its database, files, certificates and backups
-        now runs on three hosts, any of which may die. Read the porting guide before
-        you upgrade.
+      release_summary: 'A PHP site with its database, files, certificates and backups
+        now runs on three hosts, any of which may die. To upgrade, run ``site --check
+        --diff``, and then ``site``. Before that, do what applies to you. If directors
+        also serve and you have a firewall of your own, open TCP port 8849 between
+        them. If you have a cron job for WordPress, remove it. If you have shares on
+        GlusterFS, set the options that ``site`` warns of. If scripts match the names
+        of tasks or their messages, adjust them. The porting guide has the rarer cases.'
       security_fixes:
       - 'Secrets no longer appear in messages: credentials in a git URL, which were
         on a command line too, ldirectord''s ``passwd`` and ``secret`` in the report
@@ -1193,59 +1197,6 @@ releases:
         file and the sockets that root creates there.
     fragments:
     - 0.5.0.yml
-    modules:
-    - description: Read a web server's keys and certificates by ACME
-      name: acme_info
-      namespace: ''
-    - description: Check conditions, and print an error only once
-      name: assert
-      namespace: ''
-    - description: Make, list and restore the cluster's backups on a web server
-      name: backup
-      namespace: ''
-    - description: Claim a cluster for this run, on one of its directors
-      name: claim
-      namespace: ''
-    - description: Read the files of keepalived or ldirectord, and what they refer
-        to
-      name: director_info
-      namespace: ''
-    - description: Fail, and print the error only once
-      name: fail
-      namespace: ''
-    - description: Create databases, and converge the users of the database
-      name: galera_accounts
-      namespace: ''
-    - description: Load a dump into a database of a Galera cluster
-      name: galera_import
-      namespace: ''
-    - description: Read the state of a member of the database
-      name: galera_info
-      namespace: ''
-    - description: Read the state of a host of replicated storage
-      name: glusterfs_info
-      namespace: ''
-    - description: Make a host a peer of the pool of replicated storage
-      name: glusterfs_peer
-      namespace: ''
-    - description: Warn of .htaccess files that deny access and have no effect
-      name: htaccess_info
-      namespace: ''
-    - description: Operate the live release of applications on a web server
-      name: live_release
-      namespace: ''
-    - description: Check that PHP's pools can use their session folders safely
-      name: php_sessions_info
-      namespace: ''
-    - description: Run a short shell script in one call, without starting Python
-      name: sh
-      namespace: ''
-    - description: Request the pages of applications at the VIP
-      name: visit
-      namespace: ''
-    - description: Mute the backups of virtual routers whose VRRP settings change
-      name: vrrp_mute
-      namespace: ''
     objects:
       role:
       - description: Certificates for nginx that the web servers order and renew by
@@ -1267,23 +1218,5 @@ releases:
         namespace: null
       - description: Run scheduled tasks and workers on the web servers
         name: scheduler
-        namespace: null
-    plugins:
-      filter:
-      - description: Judge the answers of the applications
-        name: application_verdict
-        namespace: null
-      - description: The absolute form of a path that a user gives on the controller
-        name: controller_path
-        namespace: null
-      - description: The line that says how a drain went
-        name: drain_report
-        namespace: null
-      - description: The web servers that have an application's newest release
-        name: up_to_date
-        namespace: null
-      lookup:
-      - description: Check a role's variables and compute its configuration
-        name: role
         namespace: null
     release_date: '2027-01-01'

@@ -51,6 +51,7 @@ def test_release(clone: Path) -> None:
     assert git(clone, "show", f"v{VERSION}:galaxy.yml").count(f"\nversion: {VERSION}\n") == 1
     for file, name in (("galaxy.yml", "version"), ("roles/monitor/vars/main.yml", "__monitor_version")):
         assert yaml.safe_load((clone / file).read_text())[name] == "98.0.0"
+    assert "lvs\\.ha\\_web\\.arguments" not in (clone / "CHANGELOG.md").read_text(), "it is internal"
     release(clone, "99.0.0")
-    assert archives(clone, "v98.0.0") == ["0.3.0", "0.4.0", "98.0.0"], "upgrades start from these"
+    assert archives(clone, "v98.0.0") == ["0.3.0", "0.4.0", "0.5.0", "98.0.0"], "upgrades start from these"
     assert not git(clone, "status", "--porcelain")
