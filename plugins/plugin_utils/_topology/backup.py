@@ -18,7 +18,7 @@ from .declared.inventory import Reader
 from .model import Topology
 
 # What a dump needs, besides the table of routines.
-_PRIVILEGES = ["SELECT", "SHOW VIEW", "TRIGGER", "EVENT"]
+PRIVILEGES = ["SELECT", "SHOW VIEW", "TRIGGER", "EVENT"]
 
 
 def read_tasks(reader: Reader, declared: Declaration) -> None:
@@ -49,7 +49,7 @@ def read_contents(reader: Reader, declared: Declaration) -> None:
                 "Add them to its clients, or list the other shares in shares: [...].",
             )
     if declared.database.wanted and databases:
-        declared.database.users.append(DeclaredUser(VARIABLE, BACKUP_USER, databases, _PRIVILEGES, declared.web, []))
+        declared.database.users.append(DeclaredUser(VARIABLE, BACKUP_USER, databases, PRIVILEGES, declared.web, []))
 
 
 def derive(topology: Topology, declared: Declaration) -> None:
