@@ -4,7 +4,7 @@
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
 .PHONY: help venv up wordpress proof kills rehearse status shell down engine-up engine-down engine-status \
-        readmes docs lint unit page-test sanity ee-test engine-test integration \
+        readmes docs lint unit page-test sanity ee-test engine-test integration database-test \
         bench bench-ipvs bench-topology bench-faults bench-web bench-balancer bench-php bench-pages \
         molecule molecule-all again soak test jobs newcomer release clean-cache
 LAB := PYTHONPATH=tests .venv/bin/python -m lab
@@ -15,7 +15,7 @@ FAILED = build/failures/$(SCENARIO)
 # Pure as well, but in a browser, or in promtool.
 PAGE_TESTS := tests/unit/roles/monitor/page tests/unit/roles/monitor/prometheus
 # The checks beside the scenarios. make test runs all but docs.
-QUICK := lint unit docs sanity page-test ee-test
+QUICK := lint unit docs sanity page-test ee-test database-test
 WITH_ENGINE := engine-test integration
 # What makes the documentation; ansible-core is that of .venv.
 DOCS := build/venv-docs
@@ -104,6 +104,9 @@ engine-test: venv ## the life of the embedded engine, beside one that may be run
 
 integration: venv ## the modules on the real kernel, keepalived.conf in keepalived: make integration ARGS="-k scheduler"
 	@$(LAB) integration $(ARGS)
+
+database-test: venv ## imports, backups, proofs and restores on Galera members of each release: make database-test ARGS="-k view"
+	@$(LAB) database $(ARGS)
 
 bench: venv ## the cluster deployed by stock Ansible and run again, beside 0.4.0, a peer and keepalived's own times (two hours)
 	@$(LAB) run .venv/bin/python -m lab.bench.site --inventory molecule/default/inventory --out build/bench-site

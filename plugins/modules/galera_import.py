@@ -14,6 +14,7 @@ author:
   - The lvs.ha_web authors (@lvs)
 description:
   - Internal to the role P(lvs.ha_web.mariadb#role). It runs on the writer.
+  - The dump is loaded into a staging database. Nothing is replaced unless all of it loads.
   - Tables of MyISAM and Aria become InnoDB before they get their rows, which otherwise would not replicate.
 options:
   path:
@@ -26,10 +27,11 @@ options:
     required: true
   first:
     description:
-      - V(create) creates a database that is missing; V(drop) also drops all that is in it.
-      - V(save) dumps it to a file before it is dropped, and loads that again if MariaDB refuses the dump.
+      - V(create) and V(drop) restore a backup, with its definers, and create a database that is missing.
+      - V(drop) replaces all that the database has. V(save) dumps that to a file first.
+      - V(views) only adds the views of a backup that were RV(waiting).
     type: str
-    choices: [create, drop, save]
+    choices: [create, drop, save, views]
 attributes:
   check_mode:
     description: Reads the dump, and loads nothing.
@@ -54,11 +56,37 @@ report:
   returned: success
   type: list
   elements: str
+waiting:
+  description: Views of a backup that select from a database that lacks their tables.
+  returned: success
+  type: list
+  elements: str
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lvs.ha_web.plugins.module_utils._galera import importer, state
-from ansible_collections.lvs.ha_web.plugins.module_utils._galera.sql import GaleraError
+from ansible_collections.lvs.ha_web.plugins.module_utils._galera import state
+from ansible_collections.lvs.ha_web.plugins.module_utils._galera.importer import Import
+from ansible_collections.lvs.ha_web.plugins.module_utils._galera.schema import Schema
+from ansible_collections.lvs.ha_web.plugins.module_utils._galera.sql import GaleraError, Server
+
+
+def report(done: Import) -> list[str]:
+    """Say what was imported, and what is not as in the dump."""
+    database, summary = done.target.name, done.summary
+    lists = {
+        "converted to InnoDB": summary.converted,
+        "without a primary key, so slow to replicate": [
+            one for one in state.tables()["keyless"] if one.startswith(f"{database}.")
+        ],
+        "events that do not run here; declare a scheduled task for each": [
+            one.name for one in summary.definitions if one.kind == "EVENT"
+        ],
+        "WARNING, rows were altered": done.altered,
+        "views that wait for another database": list(done.waiting),
+        "what it had before is on this host in": [done.saved] if done.saved else [],
+    }
+    lines = [f"{words}: {', '.join(names)}" for words, names in lists.items() if names]
+    return [f"{database}: {len(summary.tables)} tables", *lines, *summary.notes]
 
 
 def main() -> None:
@@ -67,24 +95,22 @@ def main() -> None:
         {
             "path": {"type": "path", "required": True},
             "database": {"type": "str", "required": True},
-            "first": {"type": "str", "choices": ["create", "drop", "save"]},
+            "first": {"type": "str", "choices": ["create", "drop", "save", "views"]},
         },
         supports_check_mode=True,
     )
     path, database, first = (module.params[key] for key in ("path", "database", "first"))
+    existing = "refuse" if first in (None, "create") else first
+    work = Import(path, Schema(Server.local(), database), existing, backup=first not in (None, "save"))
     try:
-        summary = importer.check(path, database, first)
-        saved = [] if module.check_mode else importer.run(path, database, first, summary)
-        keyless = [one for one in state.tables()["keyless"] if one.startswith(f"{database}.")]
-    except GaleraError as error:
+        work.check()
+        if not module.check_mode:
+            (work.create_views if first == "views" else work.run)()
+        lacking = [f"NOT RESTORED: the view {database}.{name}: {why}" for name, why in work.waiting.items()]
+        lines = lacking or [f"{database}: all views are back"] if first == "views" else report(work)
+    except (GaleraError, OSError) as error:
         module.fail_json(msg=str(error))
-    lists = {
-        "converted to InnoDB": summary.converted,
-        "without a primary key, so slow to replicate": keyless,
-        "what it had before is on this host in": saved,
-    }
-    lines = [f"{words}: {', '.join(names)}" for words, names in lists.items() if names]
-    module.exit_json(changed=True, report=[f"{database}: {len(summary.tables)} tables", *lines])
+    module.exit_json(changed=True, report=lines, waiting=list(work.waiting))
 
 
 if __name__ == "__main__":

@@ -13,7 +13,7 @@ from collections.abc import Callable, Sequence
 from . import playbook, preflight, report
 from .bench import ipvs as bench
 from .bench import topology as bench_topology
-from .commands import again, clusters, integration, lanes, soak, status, up, wordpress
+from .commands import again, clusters, database, integration, lanes, soak, status, up, wordpress
 from .commands.proof import kills, proof
 from .engine import embedded, engine
 from .settings import BUILD
@@ -96,6 +96,10 @@ def _integration(arguments: Arguments) -> None:
     sys.exit(integration.run(arguments))
 
 
+def _database(arguments: Arguments) -> None:
+    sys.exit(database.run(arguments))
+
+
 def _again(arguments: Arguments) -> None:
     sys.exit(again.run(*arguments))
 
@@ -138,6 +142,7 @@ _COMMANDS: dict[str, tuple[str, Callable[[Arguments], None]]] = {
     "status": ("the cluster at a glance", _status),
     "shell": ("a shell in NODE", _shell),
     "integration": ("run tests/integration in a container [pytest's arguments]", _integration),
+    "database": ("run tests/database on Galera members of each release [pytest's arguments]", _database),
     "again": ("run one test, named as pytest does [SCENARIO]", _again),
     "lanes": ("run make's TARGETs... and the scenarios [--without=NAME], in two lanes where there is room", _lanes),
     "soak": ("run a PART of what is too long for every run of the tests", _soak),

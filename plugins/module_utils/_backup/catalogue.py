@@ -13,6 +13,7 @@ import time
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
+from urllib.parse import quote, unquote
 
 from .model import BackupError, count
 
@@ -22,6 +23,18 @@ _UNITS = {"database": "table", "share": "file"}
 _DAY_S = 86400
 # How long those stay that the rules of keep do not count.
 OTHERS_KEPT_DAYS = 14
+# What a dump cannot hold, and the remedy.
+GAPS = {
+    "engine": (
+        "The backup may lack rows of {}: engines other than InnoDB keep rows on the member that wrote them.",
+        "Dump such a table on that member, drop it, and load it with ENGINE=InnoDB.",
+    ),
+    "view": (
+        "The backup lacks the view {}, which refers to what is gone or not declared.",
+        "Repair or drop the view.",
+    ),
+}
+_NAMED_GAPS = 5
 
 
 @dataclass(frozen=True)
@@ -56,6 +69,16 @@ class Backup(Snapshot):
     def releases(self) -> dict[str, str]:
         return {key.partition("/")[2]: one for key, one in self.tags.items() if key.startswith("application/")}
 
+    @property
+    def gaps(self) -> list[tuple[str, str]]:
+        """What it lacks though it has succeeded, each with its remedy."""
+        found = {gap: [unquote(one) for key, one in self.tags.items() if key.startswith(f"{gap}/")] for gap in GAPS}
+        return [(GAPS[gap][0].format(", ".join(names)), GAPS[gap][1]) for gap, names in found.items() if names]
+
+    @property
+    def warnings(self) -> str:
+        return "".join(f" WARNING: {text} {remedy}" for text, remedy in self.gaps)
+
     def size(self, part: str) -> int:
         """Its tables or files."""
         return int(self.tags[part]) if part in self.parts else 0
@@ -71,6 +94,18 @@ class Backup(Snapshot):
 
 def words(part: str) -> str:
     return part.replace("/", " ")
+
+
+def gap_tags(database: str, gaps: Mapping[str, Sequence[str]]) -> dict[str, str]:
+    """A tag holds no comma."""
+    return {
+        f"{gap}/{database}": quote(
+            ", ".join(f"{database}.{one}" for one in names[:_NAMED_GAPS])
+            + (f" and {len(names) - _NAMED_GAPS} more" if names[_NAMED_GAPS:] else "")
+        )
+        for gap, names in gaps.items()
+        if names
+    }
 
 
 def tags(named: Mapping[str, object]) -> str:

@@ -1,53 +1,63 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""MariaDB's clients, towards the cluster's writer."""
+"""The cluster's databases, as the user of backups sees them on the writer."""
 
 from __future__ import annotations
 
-import subprocess
 import tempfile
-from collections.abc import Iterator
-from contextlib import contextmanager
-from typing import IO, cast
+from collections.abc import Iterator, Sequence
+from contextlib import closing, contextmanager
+from typing import IO
 
-from .._galera.sql import DUMP_OPTIONS, literal
+from .._galera.schema import TABLES, Schema
+from .._galera.sql import GaleraError, Server
+from . import scratch
 from .model import BackupError
 from .restic import Restic
 
 
-def _client(restic: Restic, program: str) -> list[str]:
-    options = {**restic.settings.login, "default-character-set": "utf8mb4"}
-    text = "".join(f"{name}={value}\n" for name, value in options.items())
-    return [program, "--defaults-file=" + restic.private_file("client.cnf", f"[client]\n{text}")]
+def writer(restic: Restic) -> Server:
+    text = "".join(f"{name}={value}\n" for name, value in restic.settings.login.items())
+    return Server(("--defaults-file=" + restic.private_file("client.cnf", f"[client]\n{text}"),))
 
 
-def _error(name: str, errors: bytes) -> BackupError:
-    said = errors.decode(errors="replace").strip().rpartition("\n")[2][:300].rstrip(".")
-    return BackupError(f"The database {name} cannot be read: {said}.", "Check the database, and run site.", "database")
+@contextmanager
+def _read(restic: Restic, name: str) -> Iterator[Schema]:
+    try:
+        yield Schema(writer(restic), name)
+    except GaleraError as error:
+        said = str(error).removeprefix("MariaDB says: ").strip().rpartition("\n")[2][:300].rstrip(".")
+        text = f"The database {name} cannot be read: {said}."
+        raise BackupError(text, "Check the database, and run site.", "database") from None
 
 
 def tables(restic: Restic, name: str) -> int | None:
     """Return how many tables and views a database has; None if it does not exist."""
-    where = f"FROM information_schema.tables WHERE table_schema = {literal(name)}"
-    statement = f"SELECT (SELECT COUNT(*) {where}) FROM information_schema.schemata WHERE schema_name = {literal(name)}"
-    command = [*_client(restic, "mariadb"), "--connect-timeout=10", "--skip-column-names", f"--execute={statement}"]
-    done = subprocess.run(command, capture_output=True, stdin=subprocess.DEVNULL, check=False)
-    if done.returncode:
-        raise _error(name, done.stderr)
-    return int(done.stdout) if done.stdout.strip() else None
+    with _read(restic, name) as schema:
+        return len(schema.entries(*TABLES, "VIEW")) if schema.collation() else None
+
+
+def gaps(restic: Restic, name: str) -> dict[str, list[str]]:
+    """Return what a dump will lack, by the keys of ``catalogue.GAPS``."""
+    with _read(restic, name) as schema:
+        return {"engine": schema.other_engines(), "view": schema.broken_views()}
 
 
 @contextmanager
-def dump(restic: Restic, name: str) -> Iterator[IO[bytes]]:
-    """Yield a dump of one moment. Whether it was whole is known when it has been read."""
-    command = [*_client(restic, "mariadb-dump"), *DUMP_OPTIONS, "--", name]
-    with tempfile.TemporaryFile(dir="/dev/shm") as errors:
-        with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors) as process:
-            try:
-                yield cast("IO[bytes]", process.stdout)
-            except BaseException:
-                process.kill()
-                raise
-        if process.returncode:
-            errors.seek(0)
-            raise _error(name, errors.read())
+def dump(restic: Restic, name: str, without: Sequence[str] = ()) -> Iterator[IO[bytes]]:
+    """Yield a whole dump of one moment, from this server's disk.
+
+    While a dump waits for its reader, DDL on its table waits too, and with that all writes of the cluster.
+    """
+    folder = str(restic.settings.path("tmp"))
+    with tempfile.TemporaryFile(dir=folder) as spool:
+        with _read(restic, name) as schema, closing(schema.dump(without)) as pieces:
+            for piece in pieces:
+                if scratch.room(folder) < len(piece):
+                    text = (
+                        f"{folder} has no room for the dump of {name}, which has more than {spool.tell() >> 20:,} MiB."
+                    )
+                    raise BackupError(text, "Free space on the web servers, or mount a disk there.", "disk")
+                spool.write(piece)
+        spool.seek(0)
+        yield spool

@@ -37,7 +37,9 @@ def back_up(settings: Settings, say: Say, planned: str = "") -> str:
             text = f"The backup {backup.title} was made, but old ones cannot be removed. {error.text}"
             raise BackupError(text, error.remedy, error.cause) from None
         look(restic)
-        return f"Made the backup {backup.title}: {backup.contents or 'there is nothing in it'}. {removed}"
+        return (
+            f"Made the backup {backup.title}: {backup.contents or 'there is nothing in it'}. {removed}{backup.warnings}"
+        )
 
 
 def prove(settings: Settings, say: Say, planned: str = "") -> str:

@@ -19,7 +19,7 @@ from .._application.model import Application, is_below
 from .._application.node import Node
 from .._atomic_write import replace
 from .._users import acting_as
-from . import shares
+from . import scratch, shares
 from .catalogue import BEFORE_RESTORE
 from .files import Writer, members
 from .model import BackupError, Settings, count, new_site
@@ -70,8 +70,10 @@ def end(settings: Settings, applications: Iterable[Application], page: str, now:
 
 
 def dump(restic: Restic, item: Item, file: str) -> None:
-    with restic.dump(item.snapshot, item.path) as stream, gzip.open(file, "wb", compresslevel=1) as packed:
-        shutil.copyfileobj(stream, packed)
+    with scratch.folder(restic.settings) as fetched, gzip.open(file, "wb", compresslevel=1) as packed:
+        path = restic.fetch(item.snapshot, item.path, fetched)
+        with open(path, "rb") as plain:
+            shutil.copyfileobj(plain, packed)
 
 
 def folder(restic: Restic, item: Item) -> tuple[bool, str]:

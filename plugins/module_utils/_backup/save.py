@@ -10,9 +10,10 @@ import secrets
 import time
 from collections.abc import Callable
 from functools import partial
+from typing import IO
 
 from . import database, shares
-from .catalogue import COMPLETE, PARTIAL, tags, words
+from .catalogue import COMPLETE, PARTIAL, gap_tags, tags, words
 from .model import BackupError
 from .restic import Restic
 
@@ -20,7 +21,7 @@ from .restic import Restic
 ATTEMPTS, PAUSE_S = 3, 10
 # The site goes on, and deletes files meanwhile.
 _VANISHED = re.compile(r"no such file or directory|stale (NFS )?file handle")
-_OF_ONE_PART = ("database", "share")
+_OF_ONE_PART = ("database", "share", "disk")
 
 
 class Saving:
@@ -70,17 +71,22 @@ class Saving:
         return ["backup", f"--host={self._site}", tags({"run": self._run, **named})]
 
     def _database(self, name: str, part: str) -> None:
-        def attempt() -> int:
+        def attempt() -> None:
             tables = database.tables(self._restic, name)
             if tables is None:
                 raise BackupError(f"The database {name} does not exist.", "Restore it, or run site.", "database")
-            with database.dump(self._restic, name) as dump:
-                self._restic.once(*self._backup({"part": part}), "--stdin", f"--stdin-filename={name}.sql", feed=dump)
-            return tables
+            gaps = database.gaps(self._restic, name)
+            with database.dump(self._restic, name, without=gaps["view"]) as dump:
+                self._restic.patiently(partial(store, dump))
+            self._saved |= {part: tables - len(gaps["view"]), **gap_tags(name, gaps)}
+
+        def store(dump: IO[bytes]) -> None:
+            os.lseek(dump.fileno(), 0, os.SEEK_SET)
+            self._restic.once(*self._backup({"part": part}), "--stdin", f"--stdin-filename={name}.sql", feed=dump)
 
         for left in reversed(range(ATTEMPTS)):
             try:
-                self._saved[part] = self._restic.patiently(attempt)
+                attempt()
                 return
             except BackupError as error:
                 if error.cause != "database" or not left:

@@ -1,152 +1,214 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Loads a dump into an empty database, as a user that can touch no other."""
+"""The one way of a dump into a database, for imports, restores and proofs.
+
+All of it is loaded into a staging database first. Only then is anything replaced, by moving the tables.
+"""
 
 from __future__ import annotations
 
-import gzip
+import fcntl
+import json
 import os
-import subprocess
-import tempfile
-import time
-from collections import deque
-from contextlib import suppress
+import re
+import shutil
+import signal
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass, field
+from pathlib import Path
 
-from .._atomic_write import flush, make_folder
-from . import dump, state
-from .layout import IMPORT_USER, OVERWRITTEN
-from .sql import CLIENT, DUMP_OPTIONS, DUMPER, GaleraError, account, identifier, literal, pattern, query
+from . import definitions, dump, overwritten
+from .definitions import Definers
+from .layout import MEMBER, STAGING
+from .loader import Loader, loader
+from .schema import TABLES, Entry, Schema
+from .sql import GaleraError, Server, account
 
-
-def _tables(database: str) -> list[list[str]]:
-    return query(
-        f"SELECT table_name, table_type FROM information_schema.tables WHERE table_schema = {literal(database)}"
-    )
-
-
-def check(path: str, database: str, first: str = "") -> dump.Summary:
-    """Read the whole dump before anything is loaded. ``first`` is what will be done before that."""
-    if first not in ("create", "drop") and not query(f"SHOW DATABASES LIKE '{pattern(database)}'"):
-        raise GaleraError(f"The database {database} does not exist yet. Run site.yml first.")
-    if first not in ("drop", "save") and (tables := _tables(database)):
-        raise GaleraError(
-            f"The database {database} is not empty: it has {len(tables)} tables, such as {tables[0][0]}."
-            " Nothing was imported. Declare another database for the dump, or replace them: -e import_overwrite=true."
-        )
-    summary = dump.Summary()
-    deque(dump.converted(dump.lines(path), summary), 0)
-    return summary
+# Above the reserve, below which a member leaves the cluster.
+_SPARE = 128 << 20
+_ROOM_CHECKED_EVERY = 8 << 20
 
 
-def _prepare(database: str, first: str) -> None:
-    """Create a database that is missing, or drop all in one. Its collation and its grants stay."""
-    name, where = identifier(database), f"schema_name = {literal(database)}"
-    found = query(f"SELECT default_collation_name FROM information_schema.schemata WHERE {where}")
-    if not found:
-        query(f"CREATE DATABASE {name}")
-    elif first == "drop":
-        query(f"DROP DATABASE {name}; CREATE DATABASE {name} COLLATE {identifier(found[0][0])}")
+@dataclass
+class Import:
+    """``existing`` is what becomes of the tables that the database has: ``refuse``, ``save``, or else they go.
 
+    A ``backup`` is taken as it is, keeps its definers, and may create the database.
+    """
 
-def run(path: str, database: str, first: str, summary: dump.Summary) -> list[str]:
-    """Load a dump that ``check`` has read. Return the file in which the former tables were saved, if any."""
-    if first == "save" and _tables(database):
-        return [_overwrite(path, database, summary)]
-    if first in ("create", "drop"):
-        _prepare(database, first)
-    _load(path, database, summary)
-    return []
+    path: str
+    target: Schema
+    existing: str = "refuse"
+    backup: bool = False
+    summary: dump.Summary = field(init=False)
+    # The file with the former tables.
+    saved: str = field(init=False, default="")
+    # Of a backup: warnings about altered rows, and by view, what another database lacks for it.
+    altered: list[str] = field(init=False, default_factory=list)
+    waiting: dict[str, str] = field(init=False, default_factory=dict)
 
+    def check(self) -> None:
+        """Read the whole dump. Nothing is loaded."""
+        if not self.backup and not self.target.collation():
+            raise GaleraError(f"The database {self.target.name} does not exist yet. Run site.yml first.")
+        self._refuse_tables()
+        self.summary = dump.survey(self.path, exact=self.backup)
 
-def _overwrite(path: str, database: str, summary: dump.Summary) -> str:
-    saved = _save(database)
-    try:
-        _prepare(database, "drop")
-        _load(path, database, summary)
-    except GaleraError as error:
+    def run(self) -> None:
+        """After ``check``."""
+        with _staging(self.target) as (staging, loading):
+            try:
+                self._stage(staging, loading)
+                self._refuse_tables()
+                if self.existing == "save" and self.target.entries():
+                    self.saved = overwritten.save(self.target)
+            except GaleraError as error:
+                said = str(error).replace(staging.name, self.target.name)
+                raise GaleraError(f"{said}\nThe database {self.target.name} was not changed.") from None
+            try:
+                with _uninterrupted():
+                    self._replace(staging, loading)
+            except GaleraError as error:
+                former = self.saved and f" What it had before is in {self.saved}."
+                raise GaleraError(
+                    f"The dump loads, but putting it in place has failed: {error}\nThe database {self.target.name}"
+                    f" is INCOMPLETE. When the cluster is whole, run this again and overwrite it.{former}"
+                ) from None
+
+    def create_views(self) -> None:
+        """Of a backup that is in place, those that were waiting for another database."""
+        present = {one.name for one in self.target.entries("VIEW")}
+        lacking = [one for one in self.summary.definitions if one.kind == "VIEW" and one.name not in present]
+        with _staging(self.target) as (_unused, loading):
+            self._define(loading, lacking)
+
+    def _refuse_tables(self) -> None:
+        if self.existing == "refuse" and (tables := self.target.entries(*TABLES, "VIEW")):
+            raise GaleraError(
+                f"The database {self.target.name} is not empty: it has {len(tables)} tables, such as {tables[-1].name}."
+                " Nothing was imported. Declare another database for the dump, or replace them:"
+                " -e import_overwrite=true."
+            )
+
+    def _stage(self, staging: Schema, loading: Loader) -> None:
+        room = _Room(staging.server)
+        room.check(self.summary.size // 2)
         try:
-            _load(saved, database, check(saved, database, "save"))
-        except GaleraError as another:
-            raise GaleraError(f"{error}\nThe former tables are in {saved}, and are NOT back. {another}") from error
-        raise GaleraError(f"{error}\nThe former tables are back, from {saved}.") from error
-    return saved
+            warnings = loading.run(staging.name, room.watch(dump.script(self.path, self.summary, staging.name)))
+            for kind, name in set(staging.entries()) - set(staging.entries(*TABLES)):
+                raise GaleraError(f"it creates the {kind.lower()} {name} among other statements. Give it its own.")
+            # Creating them reads no rows and writes none, whatever they select from.
+            loading.grant("SET USER, SELECT, SHOW VIEW, EXECUTE")
+            waiting = definitions.create(loading, staging.name, self.summary.definitions, None)
+        except _NoRoomError:
+            raise
+        except GaleraError as error:
+            raise GaleraError(f"MariaDB refuses the dump: {error}") from None
+        # An ENUM that holds no value is dumped as '', which warns and is what it was.
+        harmless = {f"Data truncated for column '{name}'" for name in (staging.enums() if warnings else ())}
+        altered = [one for one in warnings if re.sub(r" at row \d+$", "", one) not in harmless]
+        self.altered = [one.replace(staging.name, self.target.name) for one in altered]
+        if not self.backup:
+            _refuse_losses(altered, waiting, staging.other_engines())
+        staging.drop(staging.entries("TRIGGER", "EVENT"))
+
+    def _replace(self, staging: Schema, loading: Loader) -> None:
+        self.target.create()
+        # Routines and events may be left in a database without tables.
+        dumped = {Entry(one.kind, one.name.lower()) for one in self.summary.definitions}
+        present = self.target.entries()
+        self.target.drop(x for x in present if self.existing != "refuse" or (x.kind, x.name.lower()) in dumped)
+        staging.move_tables(self.target)
+        self._define(loading, self.summary.definitions)
+
+    def _define(self, loading: Loader, wanted: list[dump.Definition]) -> None:
+        if wanted:
+            loading.grant("ALL PRIVILEGES", self.target.name)
+            loading.grant("SET USER, SELECT, SHOW VIEW, EXECUTE")
+            definers = Definers.read(self.target.server, self.target.name, self.summary.source if self.backup else None)
+            self.waiting = definitions.create(loading, self.target.name, wanted, definers)
 
 
-def _save(database: str) -> str:
-    saved = f"{OVERWRITTEN}/{database}-{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())}.sql.gz"
-    try:
-        make_folder(OVERWRITTEN, 0o700)
-        with tempfile.NamedTemporaryFile(dir=OVERWRITTEN, prefix=".") as file:
-            _dump(database, file.name)
-            flush(file.name)
-            os.link(file.name, saved)
-        flush(OVERWRITTEN)
-    except (OSError, GaleraError) as error:
-        remedy = "Mend that, or drop its tables yourself."
-        raise GaleraError(f"Nothing was imported: {database} cannot be saved in {saved}. {error}\n{remedy}") from error
-    return saved
-
-
-def _dump(database: str, path: str) -> None:
-    command = [*DUMPER, *DUMP_OPTIONS, "--", database]
-    with tempfile.TemporaryFile() as errors, gzip.open(path, "wb", compresslevel=1) as packed:
-        with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors) as client:
-            packed.writelines(client.stdout or ())
-        errors.seek(0)
-        if client.returncode:
-            raise GaleraError(errors.read().decode(errors="replace").strip()[-500:])
-
-
-def _load(path: str, database: str, summary: dump.Summary) -> None:
-    """Its user stays, locked: views, triggers and routines of the dump run with its rights."""
-    user = account(f"{IMPORT_USER}_{database}", "localhost")
-    password = os.urandom(16).hex()
-    query(
-        f"CREATE OR REPLACE USER {user} IDENTIFIED BY '{password}';"
-        f" GRANT ALL PRIVILEGES ON {identifier(pattern(database))}.* TO {user}"
-    )
-    try:
-        _feed(path, database, password)
-        if left := [one for one in state.tables()["unreplicated"] if one.startswith(f"{database}.")]:
-            raise GaleraError(f"{', '.join(left)} has an engine that cannot be converted. Change it in the dump.")
-    except GaleraError as error:
-        _undo(database, summary)
-        raise GaleraError(f"{error}\nWhat the import had made was removed.") from error
-    finally:
-        query(f"ALTER USER {user} ACCOUNT LOCK")
-
-
-def _undo(database: str, summary: dump.Summary) -> None:
-    """A table that an application has made meanwhile stays."""
-    schema, ours = literal(database), f"definer = {literal(f'{IMPORT_USER}_{database}@localhost')}"
-    made = [("TABLE", name) for name, kind in _tables(database) if kind != "VIEW" and name in summary.tables]
-    made += [
-        (row[0], row[1])
-        for row in query(
-            f"SELECT 'VIEW', table_name FROM information_schema.views WHERE table_schema = {schema} AND {ours};"
-            f"SELECT 'EVENT', event_name FROM information_schema.events WHERE event_schema = {schema} AND {ours};"
-            "SELECT routine_type, routine_name FROM information_schema.routines"
-            f" WHERE routine_schema = {schema} AND {ours}"
+def _refuse_losses(altered: list[str], waiting: dict[str, str], other_engines: list[str]) -> None:
+    if altered:
+        raise GaleraError(
+            f"MariaDB would not store the dump's rows as they are: {altered[0]}. Correct that value or its column."
+            " If characters are the cause, dump again with --default-character-set=utf8mb4, and do not edit the file."
         )
-    ]
-    drops = (f"DROP {kind} {identifier(database)}.{identifier(name)}" for kind, name in made)
-    query(";".join(["SET foreign_key_checks = 0", *drops]))
+    for view, reason in waiting.items():
+        raise GaleraError(f"The view {view} needs another database: {reason}. Import that first, or remove the view.")
+    if other_engines:
+        raise GaleraError(f"{', '.join(other_engines)} has an engine that cannot be converted. Change it in the dump.")
 
 
-def _feed(path: str, database: str, password: str) -> None:
-    """In binary mode the client runs none of its own commands, such as system."""
-    options = [f"--user={IMPORT_USER}_{database}", f"--database={database}", "--binary-mode", "--local-infile=0"]
-    command = [*CLIENT, *options, "--max-allowed-packet=1G", "--skip-print-query-on-error"]
-    reader, writer = os.pipe()
-    with tempfile.TemporaryFile() as errors:
-        environment = {**os.environ, "MYSQL_PWD": password}
-        with subprocess.Popen(
-            command, stdin=reader, stdout=subprocess.DEVNULL, stderr=errors, env=environment
-        ) as client:
-            os.close(reader)
-            # The client ends at the first error, and says which.
-            with suppress(BrokenPipeError), open(writer, "wb") as pipe:
-                pipe.writelines(dump.converted(dump.lines(path), dump.Summary()))
-        errors.seek(0)
-        if client.returncode:
-            raise GaleraError(f"MariaDB refuses the dump: {errors.read().decode(errors='replace').strip()[-500:]}")
+@contextmanager
+def _staging(target: Schema) -> Iterator[tuple[Schema, Loader]]:
+    """One at a time on a server. Each removes what a killed one has left."""
+    server, name = target.server, STAGING + os.urandom(4).hex()
+    lock = os.open(os.path.dirname(server.query("SELECT @@socket")[0][0]), os.O_RDONLY)
+    try:
+        fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+    except BlockingIOError:
+        os.close(lock)
+        raise GaleraError("Another import or restore is running on this host. Wait for its end.") from None
+    try:
+        _remove_staging(server)
+        staging = Schema(server, name)
+        staging.create(target.collation())
+        with loader(server, name) as loading:
+            loading.grant("ALL PRIVILEGES", name)
+            yield staging, loading
+    finally:
+        with suppress(GaleraError):
+            _remove_staging(server)
+        os.close(lock)
+
+
+def _remove_staging(server: Server) -> None:
+    ours = f"RLIKE '^{STAGING}[0-9a-f]{{8}}$'"
+    for (user,) in server.query(f"SELECT user FROM mysql.global_priv WHERE user {ours} AND host = 'localhost'"):
+        named = account(user, "localhost")
+        server.query(f"KILL USER {named}; DROP USER {named}")
+    for (name,) in server.query(f"SHOW DATABASES WHERE `Database` {ours}"):
+        Schema(server, name).remove()
+
+
+@contextmanager
+def _uninterrupted() -> Iterator[None]:
+    """A controller that goes away must not leave half of the tables."""
+    before = signal.pthread_sigmask(signal.SIG_BLOCK, (signal.SIGHUP, signal.SIGINT, signal.SIGTERM))
+    try:
+        yield
+    finally:
+        signal.pthread_sigmask(signal.SIG_SETMASK, before)
+
+
+class _NoRoomError(GaleraError):
+    pass
+
+
+class _Room:
+    """Of the server's disk."""
+
+    def __init__(self, server: Server) -> None:
+        [[self._folder]] = server.query("SELECT @@datadir")
+        self._kept = _SPARE
+        with suppress(FileNotFoundError):
+            self._kept += json.loads(Path(MEMBER).read_bytes())["reserve_mib"] << 20
+
+    def check(self, needed: int = 0) -> None:
+        if (free := shutil.disk_usage(self._folder).free) < needed + self._kept:
+            raise _NoRoomError(
+                f"{self._folder} has no room for the dump beside the present tables: {free >> 20:,} MiB are free, and"
+                f" {self._kept >> 20:,} must stay so. Free space on all members."
+            )
+
+    def watch(self, script: Iterable[bytes]) -> Iterator[bytes]:
+        sent = 0
+        for piece in script:
+            sent += len(piece)
+            if sent > _ROOM_CHECKED_EVERY:
+                self.check(sent)
+                sent = 0
+            yield piece

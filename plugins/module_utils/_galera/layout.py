@@ -10,6 +10,7 @@ MEMBER_PORTS = (4567, 4568, 4444)
 
 DATA = "/var/lib/mysql"
 SOCKET = "/run/mysqld/mysqld.sock"
+PROVIDER = "/usr/lib/galera/libgalera_smm.so"
 FOLDER = "/etc/ha-web-database"
 RUN = "/run/ha-web-database"
 # What the programs of a member know of the cluster.
@@ -34,6 +35,8 @@ OVERWRITTEN = "/var/backups/ha-web"
 OWN_DATABASE = "ha_web"
 MEMBER_USER = "ha_web_member"
 IMPORT_USER = "ha_web_import"
+# Begins the name of the database that a dump is loaded into, and of the user who does that.
+STAGING = "ha_web_staging_"
 # Where web servers claim scheduled tasks, as a user of the same name.
 SCHEDULER_DATABASE = "ha_web_scheduler"
 # Backups are made as this user. A dump has the routines only if it can read their table.

@@ -59,6 +59,7 @@ def configure(role: Role, *, of_playbook: bool = False, answers: Answers | None 
         "rclone": given.repository.startswith("rclone:"),
         "mariadb-client": vip,
         "mariadb-server-core": settings.databases,
+        "galera-4": settings.databases,
     }
     return {
         "errors": "",

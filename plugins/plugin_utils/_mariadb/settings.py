@@ -8,7 +8,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ...module_utils._galera.layout import DATA, SECRETS
+from ...module_utils._galera.layout import DATA, PROVIDER, SECRETS
 from .._fields import Problems, escaped, quote_name
 
 CLUSTER_NAME = "ha_web"
@@ -69,6 +69,9 @@ def settings(problems: Problems, role: Mapping[str, Any], host: str, address: st
         "skip_name_resolve": "ON",
         "innodb_buffer_pool_size": f"{pool_mib}M",
         "max_connections": "500",
+        "max_allowed_packet": "64M",
+        # A session that turned it off alone would create a wide table that the others refuse, and be voted out.
+        "innodb_strict_mode": "OFF",
         "character_set_server": "utf8mb4",
         "collation_server": "utf8mb4_general_ci",
         # Since 11.5 a table would get another collation than on older members.
@@ -80,7 +83,7 @@ def settings(problems: Problems, role: Mapping[str, Any], host: str, address: st
         "log_bin_trust_function_creators": "ON",
         "innodb_autoinc_lock_mode": "2",
         "wsrep_on": "ON",
-        "wsrep_provider": "/usr/lib/galera/libgalera_smm.so",
+        "wsrep_provider": PROVIDER,
         "wsrep_provider_options": joined(options),
         "wsrep_cluster_name": CLUSTER_NAME,
         "wsrep_node_name": host,

@@ -45,10 +45,16 @@ __backup_modules:
   - _atomic_write.py
   - _users.py
   - _galera/dump.py
+  - _galera/definitions.py
+  - _galera/importer.py
   - _galera/layout.py
+  - _galera/loader.py
+  - _galera/overwritten.py
+  - _galera/schema.py
   - _galera/sql.py
   - _backup/catalogue.py
   - _backup/database.py
+  - _backup/database_proof.py
   - _backup/files.py
   - _backup/jobs.py
   - _backup/model.py
@@ -59,6 +65,7 @@ __backup_modules:
   - _backup/restic.py
   - _backup/save.py
   - _backup/scratch.py
+  - _backup/scratch_server.py
   - _backup/shares.py
   - _backup/status.py
 

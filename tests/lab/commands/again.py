@@ -21,7 +21,7 @@ from ..engine import engine
 from ..engine.engine import Engine
 from ..report import LabError, Steps
 from ..settings import BUILD, REPO
-from . import integration
+from . import database, integration
 
 _PYTEST = (sys.executable, "-m", "pytest")
 
@@ -42,6 +42,8 @@ def run(test: str, scenario: str = "") -> int:
         return _of_scenario(test, scenario or below[0], below[1:])
     if path.is_relative_to("tests/integration"):
         return integration.run([test])
+    if path.is_relative_to("tests/database"):
+        return database.run([test])
     return _call(*_PYTEST, test)
 
 

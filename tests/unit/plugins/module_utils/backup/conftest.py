@@ -4,8 +4,6 @@
 
 from __future__ import annotations
 
-import base64
-import hashlib
 import json
 import os
 import shutil
@@ -15,35 +13,18 @@ from dataclasses import asdict, replace
 from pathlib import Path
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.module_utils._backup import proof, repository, save
+from ansible_collections.lvs.ha_web.plugins.module_utils._backup import repository, save, scratch_server
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.model import Settings
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.restic import opened
-from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
-from cryptography.hazmat.primitives.poly1305 import Poly1305
+from unit.support.restic_key import make_cheap
 
 PASSWORD = "of the test's repository"
 SITE = "site-20260101-000000-0001"
 
 
-def _cheap_key(folder: Path) -> None:
-    """restic's own takes half a second to open, at each call."""
-    environment = {**os.environ, "RESTIC_PASSWORD": PASSWORD}
-    master = subprocess.check_output(["restic", "--no-cache", "--repo", folder, "cat", "masterkey"], env=environment)
-    salt, nonce = os.urandom(64), os.urandom(16)
-    key = hashlib.scrypt(PASSWORD.encode(), salt=salt, n=2, r=1, p=1, dklen=64)
-    data = Cipher(algorithms.AES(key[:32]), modes.CTR(nonce)).encryptor().update(master)
-    pad = Cipher(algorithms.AES(key[32:48]), modes.CTR(nonce)).encryptor().update(bytes(16))
-    sealed = {"salt": salt, "data": nonce + data + Poly1305.generate_tag(key[48:] + pad, data)}
-    text = json.dumps(
-        {"kdf": "scrypt", "N": 2, "r": 1, "p": 1} | {k: base64.b64encode(v).decode() for k, v in sealed.items()}
-    )
-    next((folder / "keys").iterdir()).unlink()
-    (folder / "keys" / hashlib.sha256(text.encode()).hexdigest()).write_text(text)
-
-
 class Server:
-    def __init__(self, root: Path, empty: Path, client: list[str]) -> None:
-        self.root, self._client, self.mounted = root, client, []
+    def __init__(self, root: Path, empty: Path, database) -> None:
+        self.root, self._database, self.mounted = root, database, []
         self.repository = Path(shutil.copytree(empty, root / "repository"))
         self.share = self.mount("share")
         self.home = root / "applications/shop"
@@ -57,7 +38,7 @@ class Server:
             calendars={"backup": ["*-*-* 02:15:00 UTC"], "proof": ["Sun *-*-* 05:15:00 UTC"]},
             timeout=3600,
             vip="192.0.2.100",
-            login={"socket": client[2].partition("=")[2], "user": "root"},
+            login={"socket": database.login[1].partition("=")[2], "user": "root"},
             shares={"uploads": str(self.share)},
             state=str(root / "state"),
             figures=str(root / "backup.prom"),
@@ -83,7 +64,7 @@ class Server:
         self.mounted.remove(folder)
 
     def sql(self, statements: str) -> str:
-        return proof._sql([*self._client, "--default-character-set=utf8mb4"], [statements.encode()]).decode().strip()
+        return "\n".join("\t".join(row) for row in self._database.query(statements))
 
     def release(self, name: str, secret: str = "first") -> None:
         (self.home / "releases").mkdir(parents=True, exist_ok=True)
@@ -113,7 +94,7 @@ class Server:
 
 @pytest.fixture(scope="session")
 def prepared():
-    """An empty repository, and the client of a MariaDB."""
+    """An empty repository, and a MariaDB."""
     if os.geteuid() or not all(map(shutil.which, ("restic", "mariadb-dump", "mariadb-install-db"))):
         pytest.skip("it needs root, restic, mariadb-client and mariadb-server-core")
     with tempfile.TemporaryDirectory() as root:
@@ -121,9 +102,9 @@ def prepared():
         settings = Settings(f"{root}/empty", PASSWORD, state=root, user="daemon")
         with opened(settings) as restic:
             repository.connect(restic, may_create=True)
-        _cheap_key(Path(root, "empty"))
-        with proof._server(settings, 0) as client:
-            yield Path(root, "empty"), client
+        make_cheap(Path(root, "empty"), PASSWORD)
+        with scratch_server.started(settings, {}) as database:
+            yield Path(root, "empty"), database
 
 
 @pytest.fixture

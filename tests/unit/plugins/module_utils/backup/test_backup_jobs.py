@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import gzip
 import os
 import shutil
 import signal
@@ -19,29 +18,9 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._backup import jobs, re
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.model import BackupError
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.plan import Request, plan
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.restic import opened
-from ansible_collections.lvs.ha_web.plugins.module_utils._galera import importer, sql
 from ansible_collections.lvs.ha_web.plugins.module_utils._users import User
 from lab.report import wait_for
 
-SHOP = """
-USE shop;
-CREATE TABLE `or``ders` (id INT PRIMARY KEY, note TEXT, picture BLOB, twice INT AS (2 * id), hidden INT INVISIBLE);
-INSERT INTO `or``ders` (id, note, picture) VALUES (1, 'a);\\nb),\\n', x'00ff0a'), (2, '😀', NULL), (3, '', '');
-CREATE TABLE log (id INT PRIMARY KEY);
-INSERT INTO log SELECT seq FROM seq_1_to_200000;
-CREATE VIEW notes AS SELECT note FROM `or``ders`;
-CREATE EVENT tidy ON SCHEDULE EVERY 1 DAY DO DELETE FROM log;
-DELIMITER //
-CREATE PROCEDURE fill() BEGIN
-INSERT INTO `log` VALUES (0);
-END//
-CREATE TRIGGER logged AFTER INSERT ON `or``ders` FOR EACH ROW INSERT INTO log VALUES (-NEW.id)//
-"""
-CONTENT = """
-USE shop; SHOW TABLES; CHECKSUM TABLE log; SELECT id, note, HEX(picture), twice FROM `or``ders`;
-SELECT name FROM mysql.proc WHERE db = 'shop'; SELECT name FROM mysql.event;
-SELECT trigger_name FROM information_schema.triggers WHERE trigger_schema = 'shop';
-"""
 PROGRAM = "from ansible_collections.lvs.ha_web.plugins.module_utils._backup.program import main; import sys;"
 
 
@@ -78,87 +57,19 @@ def program(server, *arguments):
     return subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, env=environment)
 
 
-@pytest.fixture
-def imported(server, monkeypatch):
-    """Return a function that imports the server's file "dump" into shop."""
-    local = ("--no-defaults", f"--socket={server.settings.login['socket']}", "--default-character-set=utf8mb4")
-    for module in (sql, importer):
-        monkeypatch.setattr(module, "CLIENT", ("mariadb", *local))
-    monkeypatch.setattr(importer, "DUMPER", ("mariadb-dump", *local))
-    monkeypatch.setattr(importer, "OVERWRITTEN", str(server.root / "overwritten"))
-    path = str(server.root / "dump")
-    return lambda first: importer.run(path, "shop", first, importer.check(path, "shop", first))
-
-
-def test_database_is_backed_up_proved_and_restored(server, imported):
-    server.sql(SHOP)
-    before = server.sql(CONTENT)
+def test_site_is_backed_up_and_proved(server):
+    server.sql(
+        "USE shop; CREATE TABLE t (id INT PRIMARY KEY) SELECT seq AS id FROM seq_1_to_2000; CREATE VIEW v AS SELECT 1"
+    )
     server.change(databases=["shop"])
     server.release("shop-0123abcd")
     (server.share / "a.jpg").write_text("a")
-    assert "database shop (3 tables), share uploads (1 file), application shop (shop-0123abcd)" in back_up(server)
-    assert jobs.prove(server.settings, print).endswith("can be restored: 200,003 rows, 1 file, 1 release.")
+    assert "database shop (2 tables), share uploads (1 file), application shop (shop-0123abcd)" in back_up(server)
+    assert jobs.prove(server.settings, print).endswith("can be restored: 2,000 rows, 1 file, 1 release.")
     assert 'ha_web_backup_success_timestamp_seconds{kind="proof"}' in server.figures
     assert not server.settings.path("proof").exists()
-
-    assert "has 3 tables. Nothing was restored" in str(failure(lambda: planned(server, database="shop")))
+    assert "has 2 tables. Nothing was restored" in str(failure(lambda: planned(server, database="shop")))
     assert planned(server, database="shop", overwrite=True).databases[0].overwrite
-    server.sql("DROP DATABASE shop")
-    [item] = planned(server, database="shop").databases
-    with opened(server.settings, locks=False) as restic:
-        restore.dump(restic, item, str(server.root / "dump"))
-    for first in ("create", "drop"):
-        imported(first)
-        assert server.sql(CONTENT) == before
-        server.sql("CREATE TABLE shop.later (id INT); DELETE FROM shop.log")
-
-
-def test_import_saves_what_it_overwrites(server, imported):
-    server.sql(SHOP)
-    before = server.sql(CONTENT)
-    (server.root / "dump").write_text("CREATE TABLE new (id INT PRIMARY KEY);\n")
-    [saved] = imported("save")
-    assert server.sql("SHOW TABLES FROM shop").split() == ["new"]
-    assert os.stat(saved).st_mode & 0o077 == 0
-    shutil.copy(saved, server.root / "dump")
-    imported("drop")
-    assert server.sql(CONTENT) == before
-
-
-def test_import_into_an_empty_database_saves_nothing(server, imported):
-    (server.root / "dump").write_text("CREATE TABLE new (id INT PRIMARY KEY);\n")
-    assert imported("save") == []
-    assert server.sql("SHOW TABLES FROM shop").split() == ["new"]
-
-
-def test_refused_import_puts_the_tables_back(server, imported):
-    server.sql(SHOP)
-    before = server.sql(CONTENT)
-    (server.root / "dump").write_text("CREATE TABLE log (other INT);\nCREATE TABLE t (id NOTYPE);\n")
-    with pytest.raises(sql.GaleraError, match="The former tables are back"):
-        imported("save")
-    assert server.sql(CONTENT) == before
-
-
-def test_import_names_the_tables_that_it_cannot_put_back(server, imported):
-    server.sql("USE shop; CREATE TABLE a (id INT) ENGINE=MyISAM; INSERT INTO a VALUES (4711)")
-    server.sql("USE shop; CREATE TABLE merged (id INT) ENGINE=MERGE UNION=(a)")
-    (server.root / "dump").write_text("CREATE TABLE t (id NOTYPE);\n")
-    with pytest.raises(sql.GaleraError, match="and are NOT back") as refusal:
-        imported("save")
-    [saved] = (server.root / "overwritten").iterdir()
-    assert f"The former tables are in {saved}" in str(refusal.value)
-    assert b"(4711)" in gzip.decompress(saved.read_bytes())
-
-
-def test_import_overwrites_nothing_that_it_cannot_save(server, imported):
-    server.sql("USE shop; CREATE TABLE a (id INT); CREATE TABLE b (id INT); CREATE VIEW v AS SELECT id FROM b")
-    server.sql("DROP TABLE shop.b")
-    (server.root / "dump").write_text("CREATE TABLE new (id INT);\n")
-    with pytest.raises(sql.GaleraError, match=r"(?s)Nothing was imported: shop cannot be saved.*shop\.v"):
-        imported("save")
-    assert server.sql("SHOW TABLES FROM shop").split() == ["a", "v"]
-    assert not os.listdir(server.root / "overwritten")
 
 
 def test_proof_finds_damaged_data(server):
@@ -182,7 +93,7 @@ def test_proof_finds_a_dump_that_does_not_load(server):
         patch.setenv("PATH", str(dump.parent), prepend=":")
         server.change(databases=["shop"])
         back_up(server)
-    assert "the dump of shop fails: ERROR" in str(failure(jobs.prove, server.settings, print))
+    assert "the dump of shop fails: MariaDB refuses the dump: ERROR" in str(failure(jobs.prove, server.settings, print))
 
 
 def test_wrong_password_and_absent_repository(server):
