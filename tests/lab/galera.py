@@ -10,7 +10,6 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import uuid
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from pathlib import Path
@@ -105,20 +104,17 @@ class Members:
 
 
 def _prepare(count: int) -> None:
-    """All begin with the same data and position, so that none needs a transfer."""
     key, certificate = layout.SECRETS["key"], layout.SECRETS["certificate"]
     _sh(f"""
         install -d -o mysql {layout.FOLDER} {os.path.dirname(layout.SOCKET)} {_HOME} {_HOME}/1
         openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=members \
             -keyout {key} -out {certificate} 2>/dev/null
         chown mysql {key}
-        mariadb-install-db --no-defaults --user=mysql --datadir={_HOME}/1/data --skip-test-db --force
-        printf 'version: 2.1\\nuuid: {uuid.uuid1()}\\nseqno: 0\\nsafe_to_bootstrap: 1\\n' >{_HOME}/1/data/grastate.dat
-        chown mysql {_HOME}/1/data/grastate.dat
+        mariadb-install-db --no-defaults --user=mysql --datadir={_HOME}/1/data --skip-test-db --force 2>&1
         ip link add members up type bridge; ip address add 192.0.2.1/24 dev members""")
     for one in range(2, count + 1):
         _sh(f"""
-            cp --archive {_HOME}/1 {_HOME}/{one}
+            install -d -o mysql {_HOME}/{one} {_HOME}/{one}/data
             ip netns add m{one}; ip link add m{one} master members up type veth peer eth0 netns m{one}
             ip -n m{one} address add 192.0.2.{one}/24 dev eth0
             ip -n m{one} link set eth0 up; ip -n m{one} link set lo up""")
@@ -138,6 +134,10 @@ def _start(one: int, count: int, pool_mib: int, given: Mapping[str, Any]) -> sub
         return subprocess.Popen(command, stdout=log, stderr=log, cwd="/")
 
 
+def _errors(one: int) -> str:
+    return "\n".join(line for line in (_HOME / f"{one}/log").read_text().splitlines() if "[Note]" not in line)
+
+
 @contextmanager
 def members(count: int = 2, pool_mib: int = 128, given: Mapping[str, Any] | None = None) -> Iterator[Members]:
     """Yield a cluster with empty databases; once in a chroot. ``given`` are mariadb_settings."""
@@ -150,7 +150,7 @@ def members(count: int = 2, pool_mib: int = 128, given: Mapping[str, Any] | None
             servers.append(_start(one, count, pool_mib, given or {}))
             wait_for(f"member {one}", lambda: found.synced(len(servers)) or servers[-1].poll() is not None, 300)
             if not found.synced(one):
-                raise LabError(f"member {one} does not start:\n{(_HOME / f'{one}/log').read_text()[-3000:]}")
+                raise LabError(f"member {one} does not start:\n{_errors(one)}")
         for user, privileges in ((APPLICATION, "ALL"), (layout.BACKUP_USER, ", ".join(PRIVILEGES))):
             grants = (f"GRANT {privileges} ON {name}.* TO {user};" for name in DATABASES)
             found.sql(f"CREATE USER {user} IDENTIFIED BY '{user}'; {''.join(grants)}")

@@ -58,9 +58,8 @@ def program(server, *arguments):
 
 
 def test_site_is_backed_up_and_proved(server):
-    server.sql(
-        "USE shop; CREATE TABLE t (id INT PRIMARY KEY) SELECT seq AS id FROM seq_1_to_2000; CREATE VIEW v AS SELECT 1"
-    )
+    server.sql("USE shop; CREATE TABLE t (id INT PRIMARY KEY) SELECT seq AS id FROM seq_1_to_2000")
+    server.sql("CREATE VIEW shop.v AS SELECT 1")
     server.change(databases=["shop"])
     server.release("shop-0123abcd")
     (server.share / "a.jpg").write_text("a")
