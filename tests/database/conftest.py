@@ -56,12 +56,11 @@ class Site:
         shown = self.sql(f"USE {database}; {bytes.fromhex(listed).decode()} {_DEFINED}", member)
         return [" ".join(x for x in line.split(" ") if "AUTO_INCREMENT=" not in x) for line in shown.split("\n")]
 
-    def load(self, dump: str | bytes, first: str | None = None, database: str = "shop", **more) -> str:
+    def load(self, dump: str | bytes, first: str = "", database: str = "shop", **more) -> str:
         path = self.folder / "dump"
         path.write_bytes(dump.encode() if isinstance(dump, str) else dump)
-        return "\n".join(
-            galera.module("galera_import", path=str(path), database=database, first=first, **more)["report"]
-        )
+        options = {"path": str(path), "database": database, **({"first": first} if first else {}), **more}
+        return "\n".join(galera.module("galera_import", **options)["report"])
 
     def backups(self, operation: str, **given):
         return galera.module("backup", operation=operation, settings=json.dumps(self.settings), **given)

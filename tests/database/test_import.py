@@ -82,10 +82,12 @@ def test_import_removes_what_a_killed_one_has_left_and_waits_for_none(site):
     left = f"{layout.STAGING}0123abcd"
     site.sql(f"CREATE DATABASE {left}; CREATE TABLE {left}.t (id INT); CREATE USER {left}@localhost")
     running = os.open(os.path.dirname(layout.SOCKET), os.O_RDONLY)
-    fcntl.flock(running, fcntl.LOCK_EX)
-    with pytest.raises(RefusedError, match="Another import or restore is running"):
-        site.load(TABLE)
-    os.close(running)
+    try:
+        fcntl.flock(running, fcntl.LOCK_EX)
+        with pytest.raises(RefusedError, match="Another import or restore is running"):
+            site.load(TABLE)
+    finally:
+        os.close(running)
     assert site.sql(f"SHOW TABLES FROM {left}") == "t"
     site.load(TABLE)
 

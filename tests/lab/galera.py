@@ -18,7 +18,7 @@ from typing import Any
 from ansible_collections.lvs.ha_web.plugins.module_utils._galera import layout
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._fields import Problems
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._mariadb.settings import settings
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.backup import PRIVILEGES
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.backup import BACKUP_PRIVILEGES
 
 from .chroot import MARK
 from .report import LabError, wait_for
@@ -90,7 +90,7 @@ class Members:
         (state / "site").write_text("site-20260101-000000-0001")
         login = {"host": "192.0.2.1", "user": layout.BACKUP_USER, "password": layout.BACKUP_USER}
         return {
-            **dict.fromkeys(("repository", "shown"), f"{state}/repository"),
+            **dict.fromkeys(("repository", "shown"), f"{state}/restic"),
             "password": "of the test's repository",
             "keep": {"last": 3},
             "calendars": {"backup": ["daily"], "proof": ["weekly"]},
@@ -151,7 +151,7 @@ def members(count: int = 2, pool_mib: int = 128, given: Mapping[str, Any] | None
             wait_for(f"member {one}", lambda: found.synced(len(servers)) or servers[-1].poll() is not None, 300)
             if not found.synced(one):
                 raise LabError(f"member {one} does not start:\n{_errors(one)}")
-        for user, privileges in ((APPLICATION, "ALL"), (layout.BACKUP_USER, ", ".join(PRIVILEGES))):
+        for user, privileges in ((APPLICATION, "ALL"), (layout.BACKUP_USER, ", ".join(BACKUP_PRIVILEGES))):
             grants = (f"GRANT {privileges} ON {name}.* TO {user};" for name in DATABASES)
             found.sql(f"CREATE USER {user} IDENTIFIED BY '{user}'; {''.join(grants)}")
         found.sql(f"GRANT SELECT ON {layout.ROUTINES} TO {layout.BACKUP_USER}")

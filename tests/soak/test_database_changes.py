@@ -161,7 +161,7 @@ def test_import(site: Site, tmp_path: Path) -> None:
     again = {"database": "old", "dump": str(dump), "import_overwrite": "true"}
     assert "/var/backups/ha-web/old-" in site.run("database_import", **again)
     dump.write_text("CREATE TABLE posts (id NOTYPE);\n")
-    assert "The former tables are back" in site.refused("database_import", **again)
+    assert "The database old was not changed" in site.refused("database_import", **again)
     for member in site.database.members:
         assert site.database.sql(member, look) == [["ENGINE=MyISAM"], ["Grüße"], ["2"]]
 

@@ -39,6 +39,21 @@
         __mariadb_dump: "{{ __restored.file }}"
         __mariadb_first: "{{ __restored.item.overwrite | ternary('drop', 'create') }}"
 
+    - name: Create the views that select from a database that was restored later
+      ansible.builtin.include_role:
+        name: lvs.ha_web.mariadb
+        tasks_from: import
+      loop: "{{ fetched | selectattr('item.target', 'in', ansible_play_hosts | map('extract', hostvars)
+        | map(attribute='__mariadb_lack_views', default=[]) | flatten) }}"
+      loop_control:
+        loop_var: __restored
+        label: "{{ __restored.item.target }}"
+      vars:
+        packages_installed: {}
+        __mariadb_into: "{{ __restored.item.target }}"
+        __mariadb_dump: "{{ __restored.file }}"
+        __mariadb_first: views
+
 - name: Restore files
   hosts: web
   gather_facts: false

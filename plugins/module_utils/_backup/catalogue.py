@@ -70,14 +70,18 @@ class Backup(Snapshot):
         return {key.partition("/")[2]: one for key, one in self.tags.items() if key.startswith("application/")}
 
     @property
-    def gaps(self) -> list[tuple[str, str]]:
-        """What it lacks though it has succeeded, each with its remedy."""
+    def gaps(self) -> list[dict[str, str]]:
+        """What it lacks though it has succeeded."""
         found = {gap: [unquote(one) for key, one in self.tags.items() if key.startswith(f"{gap}/")] for gap in GAPS}
-        return [(GAPS[gap][0].format(", ".join(names)), GAPS[gap][1]) for gap, names in found.items() if names]
+        return [
+            {"cause": gap, "text": GAPS[gap][0].format(", ".join(names)), "remedy": GAPS[gap][1]}
+            for gap, names in found.items()
+            if names
+        ]
 
     @property
     def warnings(self) -> str:
-        return "".join(f" WARNING: {text} {remedy}" for text, remedy in self.gaps)
+        return "".join(f" WARNING: {gap['text']} {gap['remedy']}" for gap in self.gaps)
 
     def size(self, part: str) -> int:
         """Its tables or files."""

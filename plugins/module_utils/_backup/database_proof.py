@@ -8,7 +8,7 @@ from collections.abc import Callable
 
 from .._galera.importer import Import
 from .._galera.schema import TABLES, Schema
-from .._galera.sql import GaleraError
+from .._galera.sql import GaleraError, account
 from . import database, scratch, scratch_server
 from .catalogue import Backup
 from .restic import Restic
@@ -49,6 +49,9 @@ def _restore(work: Import) -> None:
     schema = work.target
     try:
         work.check()
+        definers = {one.definer for one in work.summary.definitions if one.definer and one.definer[1]}
+        for one in (account(*one) for one in definers):
+            schema.server.query(f"CREATE USER IF NOT EXISTS {one} ACCOUNT LOCK; GRANT ALL ON *.* TO {one}")
         work.run()
     except GaleraError as error:
         raise GaleraError(f"the dump of {schema.name} fails: {str(error).splitlines()[0]}") from None

@@ -69,7 +69,7 @@ def plan(restic: Restic, found: Catalogue, request: Request) -> Plan:
         backup = found.choose(request.backup)
         made = _site(restic, backup, request)
     made.words[:0] = [f"From the backup {backup.title}, of {backup.site}:", *_words(made)]
-    made.words += [f"WARNING: {text}" for text, _remedy in backup.gaps if made.databases]
+    made.words += [f"WARNING: {gap['text']}" for gap in backup.gaps if made.databases]
     return made
 
 

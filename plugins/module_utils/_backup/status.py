@@ -50,8 +50,9 @@ def problems(settings: Settings) -> Iterator[dict[str, Any]]:
     if status := json.loads(settings.read("status") or "{}"):
         for job, one in status["failures"].items():
             yield {"job": job, "at": one["at"], "words": one["text"].rstrip("."), "remedy": one["remedy"]}
-        for text, remedy in status.get("gaps", ()):
-            yield {"job": "backup", "at": status["last"]["backup"], "words": text.rstrip("."), "remedy": remedy}
+        for one in status.get("gaps", ()):
+            words = one["text"].rstrip(".")
+            yield {"job": "backup", "at": status["last"]["backup"], "words": words, "remedy": one["remedy"]}
         for job in (job for job, at in _due(settings, status).items() if at < time.time()):
             words, remedy = f"the next {job} is overdue", "Look at the scheduled task's journal on the web servers."
             yield {"job": job, "at": status["last"].get(job, 0), "words": words, "remedy": remedy}
@@ -79,13 +80,12 @@ def _status(settings: Settings) -> Iterator[dict[str, Any]]:
 
 def _figures(settings: Settings, status: Mapping[str, Any]) -> Iterator[str]:
     failures = [({"kind": job, **one}, one["at"]) for job, one in status["failures"].items()]
-    gaps = [({"text": text, "remedy": remedy}, 1) for text, remedy in status.get("gaps", ())]
     for name, meaning, samples in (
         ("kept", "Complete backups of this cluster in the repository.", [({}, status["kept"])]),
         ("success_timestamp_seconds", "When the last backup or proof was made.", _by_kind(status["last"])),
         ("due_timestamp_seconds", "When the next one must have ended.", _by_kind(_due(settings, status))),
         ("failure_timestamp_seconds", "When the last attempt on this server failed, if it did.", failures),
-        ("gap", "What the last backup lacks.", gaps),
+        ("gap", "What the last backup lacks.", [(one, 1) for one in status.get("gaps", ())]),
     ):
         yield f"# HELP ha_web_backup_{name} {meaning}\n# TYPE ha_web_backup_{name} gauge\n"
         for labels, value in samples:

@@ -18,6 +18,7 @@ _CREATE_RECORD = (
     " ENGINE=InnoDB CHARACTER SET utf8mb4 COLLATE utf8mb4_bin"
 )
 _ALL = "ALL PRIVILEGES"
+_DEFINED = ("information_schema.views", "information_schema.triggers", ROUTINES, "mysql.event")
 
 Account = tuple[str, str]
 
@@ -34,6 +35,8 @@ class Present(NamedTuple):
     hashes: dict[Account, str]
     grants: dict[Account, dict[str, list[str]]]
     ours: set[Account] | None
+    definers: frozenset[Account] = frozenset()
+    locked: frozenset[Account] = frozenset()
 
 
 def read() -> Present:
@@ -51,7 +54,10 @@ def read() -> Present:
         database, to, grantee = rest.replace("mysql`.`proc` TO ", f"{ROUTINES}`.* TO ").partition("`.* TO ")
         if on and to and grantee in by_name:
             grants[by_name[grantee]][database] = sorted(privileges.split(", "))
-    return Present(collations, hashes, grants, ours)
+    named = {row[0] for row in query(" UNION ".join(f"SELECT BINARY definer FROM {one}" for one in _DEFINED))}
+    locked = query("SELECT user, host FROM mysql.global_priv WHERE priv LIKE '%\"account_locked\":true%'")
+    definers = frozenset(one for one in hashes if "@".join(one) in named)
+    return Present(collations, hashes, grants, ours, definers, frozenset((user, host) for user, host in locked))
 
 
 def changes(
@@ -70,9 +76,18 @@ def changes(
     for one, user in wanted.items():
         found += _account(present, one, user, revoke)
     for one in sorted(ours - wanted.keys()) if revoke else ():
-        forget = f"DELETE FROM {RECORD} WHERE user = {literal(one[0])} AND host = {literal(one[1])}"
-        found.append(Change(f"drop the user {'@'.join(one)}", f"DROP USER IF EXISTS {account(*one)}; {forget}"))
+        found += _removal(present, one)
     return found
+
+
+def _removal(present: Present, one: Account) -> Iterator[Change]:
+    """Views, triggers and routines stop working without their definer, and so do writes to a table with a trigger."""
+    said, named = "@".join(one), account(*one)
+    if one not in present.definers:
+        forget = f"DELETE FROM {RECORD} WHERE user = {literal(one[0])} AND host = {literal(one[1])}"
+        yield Change(f"drop the user {said}", f"DROP USER IF EXISTS {named}; {forget}")
+    elif one not in present.locked:
+        yield Change(f"lock the user {said}, which stays as a definer", f"ALTER USER {named} ACCOUNT LOCK")
 
 
 def _database(present: Present, name: str, collation: str) -> Iterator[Change]:
@@ -92,6 +107,8 @@ def _account(present: Present, one: Account, user: Mapping[str, Any], revoke: bo
         yield Change(f"create the user {said}", f"{record}; CREATE USER {named} {password}")
     elif present.hashes[one] != user["hash"]:
         yield Change(f"change the password of {said}", f"ALTER USER {named} {password}")
+    if one in present.locked:
+        yield Change(f"unlock the user {said}", f"ALTER USER {named} ACCOUNT UNLOCK")
     has = present.grants.get(one, {})
     wanted = {pattern(database): privileges for database, privileges in user["grants"].items()}
     for database in dict.fromkeys([*wanted, *has]):

@@ -17,8 +17,8 @@ from .declared.fields import names
 from .declared.inventory import Reader
 from .model import Topology
 
-# What a dump needs, besides the table of routines.
-PRIVILEGES = ["SELECT", "SHOW VIEW", "TRIGGER", "EVENT"]
+# What a dump needs, besides the table of routines. A view that calls a function cannot be shown without EXECUTE.
+BACKUP_PRIVILEGES = ["SELECT", "SHOW VIEW", "TRIGGER", "EVENT", "EXECUTE"]
 
 
 def read_tasks(reader: Reader, declared: Declaration) -> None:
@@ -49,7 +49,9 @@ def read_contents(reader: Reader, declared: Declaration) -> None:
                 "Add them to its clients, or list the other shares in shares: [...].",
             )
     if declared.database.wanted and databases:
-        declared.database.users.append(DeclaredUser(VARIABLE, BACKUP_USER, databases, PRIVILEGES, declared.web, []))
+        declared.database.users.append(
+            DeclaredUser(VARIABLE, BACKUP_USER, databases, BACKUP_PRIVILEGES, declared.web, [])
+        )
 
 
 def derive(topology: Topology, declared: Declaration) -> None:

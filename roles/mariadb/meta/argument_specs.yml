@@ -32,7 +32,7 @@ argument_specs:
       mariadb_users:
         description:
           - Users for the role alone, with the keys of C(ha_web_database_users). C(clients) are addresses or networks.
-          - A user that the role has created is dropped when it is no longer declared.
+          - A user that the role has created is dropped when it is no longer declared, or locked if it is a definer.
         type: list
         elements: dict
         default: []

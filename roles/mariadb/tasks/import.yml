@@ -44,13 +44,18 @@
       diff: false
       changed_when: false
 
-    - name: Check the dump, and load it; a large one takes long
+    - name: Load the dump into a staging database, then put it in place; a large one takes long
       lvs.ha_web.galera_import:
         path: "{{ __mariadb_upload.path }}/dump"
         database: "{{ __mariadb_into }}"
         first: "{{ __mariadb_first | default(omit, true) }}"
       check_mode: "{{ ansible_check_mode }}"
       register: __mariadb_imported
+
+    - name: Note whether views wait for another database
+      ansible.builtin.set_fact:
+        __mariadb_lack_views: "{{ __mariadb_lack_views | default([]) + [__mariadb_into] }}"
+      when: __mariadb_imported.waiting | length > 0
 
     - name: Show the result
       ansible.builtin.debug:

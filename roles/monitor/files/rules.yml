@@ -164,6 +164,11 @@ groups:
         for: 15s
         labels: {severity: warning}
         annotations: *words
+      - alert: HaWebBackupIncomplete
+        expr: max without (text, remedy) (ha_web_finding{code="backup_incomplete"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
       - alert: HaWebBackupRepository
         expr: max without (text, remedy) (ha_web_finding{code="backup_repository"})
         for: 15s

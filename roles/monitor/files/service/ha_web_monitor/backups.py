@@ -12,6 +12,7 @@ from .figures import Figures
 from .view import NOTHING, Scrapes, latest
 
 KINDS = ("backup", "proof")
+_GAP = ("cause", "text", "remedy")
 
 
 def backups(configuration: Configuration, scrapes: Scrapes, now: float) -> dict[str, Any] | None:
@@ -22,7 +23,12 @@ def backups(configuration: Configuration, scrapes: Scrapes, now: float) -> dict[
         return None
     jobs = {kind: _job(seen, kind, now) for kind in KINDS}
     informed = max(seen.values(), key=lambda one: _time(one, "success", "backup") or 0)
-    return {**jobs, "kept": informed.one("ha_web_backup_kept"), "repository": _failures(seen, "repository", 0)}
+    return {
+        **jobs,
+        "kept": informed.one("ha_web_backup_kept"),
+        "gaps": [{key: one.labels.get(key, "") for key in _GAP} for one in informed.all("ha_web_backup_gap")],
+        "repository": _failures(seen, "repository", 0),
+    }
 
 
 def _job(seen: Mapping[str, Figures], kind: str, now: float) -> dict[str, Any]:

@@ -95,6 +95,7 @@ TASK_ALERTS = {
 }
 BACKUP_ALERTS = {
     "all is well": [],
+    "MyISAM": ["BackupIncomplete warning cause=engine"],
     "proof overdue": ["BackupProofOverdue warning"],
     "wrong password": [
         "BackupRepository warning cause=password",

@@ -12,7 +12,7 @@ from unit.roles.monitor.service.test_monitor_state import codes, told
 HOUR = 3600
 
 
-def server(backup=2, proof=50, failed=(), cause="password"):
+def server(backup=2, proof=50, failed=(), cause="password", lacks=False):
     """Ages in hours; ``failed`` has kinds, each with its age."""
     lines = [f"ha_web_backup_kept {7 if backup else 0}"]
     for kind, age, period in (("backup", backup, 30), ("proof", proof, 174)):
@@ -21,6 +21,7 @@ def server(backup=2, proof=50, failed=(), cause="password"):
     for kind, age in dict(failed).items():
         labels = f'kind="{kind}",cause="{cause}",text="It is <{cause}>.",remedy="Mend it."'
         lines.append(f"ha_web_backup_failure_timestamp_seconds{{{labels}}} {NOW - age * HOUR}")
+    lines += ['ha_web_backup_gap{cause="engine",text="It lacks <t>.",remedy="Convert it."} 1'] * lacks
     return seen(WEB + "\n".join(lines) + "\n")
 
 
@@ -32,6 +33,8 @@ FOUND = {
     "another has made up for it": (server(), server(26, failed={"backup": 3}), [], ""),
     "full": (server(26), server(26, failed={"backup": 2}, cause="full"), ["w backup_failed"], "on web2. It is <full>."),
     "proof fails": (server(), server(failed={"proof": 1}), ["w backup_failed"], "The last proof of a restore failed"),
+    "MyISAM": (server(26), server(lacks=True), ["w backup_incomplete"], "It lacks <t>."),
+    "converted since": (server(), server(26, lacks=True), [], ""),
     "overdue": (server(31), server(55), ["c backup_overdue"], "There has been no backup since 2025-11-23 09:00 UTC"),
     "proof overdue": (server(2, 175), server(2, 175), ["w proof_overdue"], "prove_now=true"),
     "wrong password": (

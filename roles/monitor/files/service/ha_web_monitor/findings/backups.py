@@ -26,6 +26,8 @@ def find(situation: Situation) -> Iterator[Finding]:
         text = f"Nothing can be backed up from {some(nodes)}. {first['text']}"
         affects = list(subjects.values())
         yield Finding("warning", "backup_repository", text, first["remedy"], nodes, [{"cause": cause}], affects=affects)
+    for gap in state["gaps"]:
+        yield Finding("warning", "backup_incomplete", gap["text"], gap["remedy"], [], [{"cause": gap["cause"]}])
     for kind, (noun, _task, argument) in _JOBS.items():
         job, again = state[kind], f"To make one now: lvs.ha_web.backups -e {argument}=true."
         task = [subjects[kind]]
