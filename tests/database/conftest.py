@@ -20,8 +20,8 @@ SELECT table_name, view_definition, definer, security_type, check_option, algori
   FROM information_schema.views WHERE table_schema = DATABASE() ORDER BY BINARY table_name;
 SELECT trigger_name, event_object_table, action_order, action_statement, definer, sql_mode, collation_connection
   FROM information_schema.triggers WHERE trigger_schema = DATABASE() ORDER BY 1;
-SELECT name, type, HEX(body), HEX(param_list), HEX(returns), definer, security_type, sql_mode, comment, collation_connection
-  FROM mysql.proc WHERE db = DATABASE() ORDER BY 1, 2;
+SELECT name, type, HEX(body), HEX(param_list), HEX(returns), definer, security_type, sql_mode, comment,
+  collation_connection FROM mysql.proc WHERE db = DATABASE() ORDER BY 1, 2;
 SELECT name, HEX(body), definer, interval_value, starts, time_zone, sql_mode FROM mysql.event WHERE db = DATABASE();
 """
 

@@ -23,7 +23,8 @@ CREATE SEQUENCE numbers START WITH 100 INCREMENT BY 0;
 CREATE TABLE `or``ders` (id INT PRIMARY KEY DEFAULT NEXTVAL(numbers), note TEXT, twice INT AS (2 * LENGTH(note)),
   hidden INT INVISIBLE, state ENUM('a', 'b'), day DATE, CHECK (id > 0));
 INSERT INTO `or``ders` (note, hidden) VALUES ('a);\\nb),\\n', 7);
-CREATE TABLE items (id INT AUTO_INCREMENT PRIMARY KEY, parent INT REFERENCES `or``ders` (id), FULLTEXT (word), word TEXT);
+CREATE TABLE items (id INT AUTO_INCREMENT PRIMARY KEY, parent INT REFERENCES `or``ders` (id),
+  word TEXT, FULLTEXT (word));
 CREATE TABLE prices (id INT PRIMARY KEY, price INT) WITH SYSTEM VERSIONING;
 INSERT INTO prices VALUES (1, 10); UPDATE prices SET price = 11;
 SET sql_mode = 'ALLOW_INVALID_DATES,NO_AUTO_VALUE_ON_ZERO', check_constraint_checks = 0, foreign_key_checks = 0;
