@@ -18,7 +18,10 @@ from unit.support.manual import INVENTORY_PAGES
 REPO = Path(__file__).resolve().parents[3]
 MANUAL = (REPO / "docs/inventory.md").read_text()
 EXAMPLES = [
-    block for page in INVENTORY_PAGES for block in re.findall(r"(?s)```(?:yaml|ini)\n(.*?)```", page.read_text())
+    block
+    for page in INVENTORY_PAGES
+    for block in re.findall(r"(?s)```(?:yaml|ini)\n(.*?)```", page.read_text())
+    if "ansible.builtin." not in block
 ]
 STORIES = {
     title: steps

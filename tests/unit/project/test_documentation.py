@@ -131,7 +131,12 @@ def test_the_page_names_all(page: str, pattern: str) -> None:
 
 @pytest.mark.parametrize(
     "block",
-    [block for page in (REPO / "README.md", *INVENTORY_PAGES, PAGES["storage"]) for block in blocks(page)],
+    [
+        block
+        for page in (REPO / "README.md", *INVENTORY_PAGES, PAGES["storage"])
+        for block in blocks(page)
+        if isinstance(block, dict)  # A list holds tasks.
+    ],
     ids="-".join,
 )
 def test_what_is_shown_of_the_inventory_is_right(block: dict[str, Any]) -> None:
