@@ -13,15 +13,14 @@ site:
       type: int
       min: 1
       default: 1
-  borrows: &pool [drain_timeout, drain_reload, drain_force, drain_services, restore_timeout, restore_services, weight]
+  borrows: [drain_timeout, drain_reload, drain_force, drain_services, restore_timeout, restore_services]
   instead:
     application: site works on all applications. To release one, run lvs.ha_web.deploy -e application=NAME.
     undo: &rollback To return to an application's release before, run lvs.ha_web.deploy -e back=true.
 
 validate:
   description: Checks the inventory and summarises it. It contacts no host, and takes the arguments of C(site).
-  borrows: &site [batch, drain_timeout, drain_reload, drain_force, drain_services, restore_timeout, restore_services,
-                  weight]
+  borrows: &site [batch, drain_timeout, drain_reload, drain_force, drain_services, restore_timeout, restore_services]
 
 deploy:
   description: Puts what the sources of the applications hold on all web servers. See L(Applications, applications.md).
@@ -40,7 +39,7 @@ deploy:
       min: 0
       default: 300
       mistaken: [timeout]
-  borrows: [restore_timeout, restore_services, weight]
+  borrows: [restore_timeout]
   instead:
     host: &together All web servers switch together. To take one out of the pool, run lvs.ha_web.drain -e node=NAME.
     undo: For the release before, write -e back=true.
@@ -179,7 +178,7 @@ rolling_update:
     update_roles:
       description: The roles to apply to each host. By default those of the tier.
       type: list
-  borrows: *pool
+  borrows: [drain_timeout, drain_reload, drain_force, drain_services, restore_timeout, restore_services, weight]
   instead:
     host: Choose the tier with -e tier=NAME, and hosts of it with --limit.
     database: For the members of the database, write -e tier=database.

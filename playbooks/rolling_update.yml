@@ -38,7 +38,7 @@
           else 'batch ' ~ size ~ ' could take two of ' ~ holders | join(', ') ~ ', which hold data. Remove it.'
           if wanted == 'web' and size > 1 and holders | length > 1
           else update_tasks ~ ' does not exist. Give the path of a file of tasks.'
-          if update_tasks is defined and update_tasks | lvs.ha_web.controller_path is not exists else '' }}"
+          if update_tasks is defined and update_tasks | lvs.ha_web.controller_path is not file else '' }}"
 
     - name: Look up the roles of the tier
       ansible.builtin.set_fact:

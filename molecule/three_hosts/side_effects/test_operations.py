@@ -49,6 +49,23 @@ def test_second_run_changes_nothing(cluster: Cluster) -> None:
     assert "No finding." in run(cluster, "audit")
 
 
+def test_neither_a_socket_unit_nor_ipv6_leads_to_the_database(cluster: Cluster) -> None:
+    states = cluster.run("host2", "systemctl is-enabled mariadb.socket mariadb-extra.socket; true")
+    assert states.split() == ["masked", "masked"]
+    for host in ("host1", "host2"):
+        address = f"fd00:16::{host[-1]}/64"
+        cluster.run(host, f"sysctl net.ipv6.conf.eth0.disable_ipv6=0 && ip address add {address} dev eth0 nodad")
+    # Nothing listens, so whatever passes the filters is refused at once. The firewall would drop it all.
+    cluster.run("host2", "systemctl stop ha-web-firewall")
+    knock = "timeout 3 bash -c '>/dev/tcp/fd00:16::2/{}' 2>/dev/null; echo $?"
+    try:
+        assert [cluster.run("host1", knock.format(port)).strip() for port in (3307, 3306, 24007)] == ["1", "124", "124"]
+    finally:
+        cluster.run("host2", "systemctl start ha-web-firewall")
+        for host in ("host1", "host2"):
+            cluster.run(host, f"ip address delete fd00:16::{host[-1]}/64 dev eth0")
+
+
 def test_update_waits_for_the_other_hosts(cluster: Cluster) -> None:
     assert "which hold data" in refused(cluster, "rolling_update", "-e", "batch=2")
     cluster.run("host3", "systemctl stop ha-web-glusterfs-bricks")

@@ -65,7 +65,7 @@ def value(given: Any, option: Option) -> Any:
         return _names(given)
     if isinstance(given, (list, dict)):
         raise ValueError("is a list or a mapping, and must be one value.")
-    word = str(given).strip().lower()
+    word = str(given).lower()
     if kind == "bool":
         if word not in _TRUTH:
             raise ValueError("is neither true nor false, nor yes, no, on or off.")

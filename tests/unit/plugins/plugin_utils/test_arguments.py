@@ -127,7 +127,7 @@ def test_variables_of_users_roles_and_ansible_pass(playbook: str) -> None:
 @pytest.mark.parametrize(
     ("name", "given", "meant"),
     [
-        *(("back", one, True) for one in (True, "yes", "True", "ON", 1, " true ")),
+        *(("back", one, True) for one in (True, "yes", "True", "ON", 1)),
         *(("back", one, False) for one in (False, "no", "False", "off", "0")),
         *(("node", one, ["a", "b"]) for one in ("a,b", "a, b,", "[a,b]", '["a", "b"]', ["a", "b"])),
         ("servers", "ALL", "all"),
@@ -144,7 +144,7 @@ def test_other_spelling_gives_the_same_value(name: str, given: Any, meant: Any) 
 @pytest.mark.parametrize(
     ("playbook", "given", "words"),
     [
-        *(("switchover", {"back": one}, "back: is neither true nor false") for one in ("nonsense", "y", 2)),
+        *(("switchover", {"back": one}, "back: is neither true nor false") for one in ("nonsense", "y", 2, "true ")),
         ("deploy", {"back": ""}, "back: is empty"),
         ("deploy", {"application": ""}, "application: is empty"),
         ("deploy", {"return_timeout": "5m"}, "without a unit"),
