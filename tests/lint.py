@@ -37,7 +37,8 @@ TOOLS: dict[str, tuple[str, ...]] = {
     "mypy exporter": (
         *("mypy", "--explicit-package-bases"),
         *(f"roles/keepalived/files/{name}.py" for name in ("reset", "show", "vrrp_guard")),
-        *(f"roles/exporter/files/{name}.py" for name in ("disks", "ipvs", "notify", "states", "textfile", "units")),
+        *(f"roles/exporter/files/{name}.py" for name in ("disks", "htaccess", "ipvs", "notify", "states")),
+        *(f"roles/exporter/files/{name}.py" for name in ("textfile", "units")),
     ),
     "mypy scheduler": ("mypy", "-p", "ha_web_scheduler"),
     "mypy acme": ("mypy", "--explicit-package-bases", "-p", "ha_web_acme"),

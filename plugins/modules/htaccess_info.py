@@ -55,9 +55,7 @@ findings:
 """
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.advice import Site
-from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.search import search
-from ansible_collections.lvs.ha_web.plugins.module_utils._users import WEB_USER
+from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.advice import survey
 
 
 def main() -> None:
@@ -70,10 +68,8 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    writable = module.params["writable"]
-    sites = [Site(host, writable, module.params["nginx_files"]) for host in module.params["virtual_hosts"]]
-    found = search([one for site in sites for one in site.folders()], writable, WEB_USER, module.params["seconds"])
-    findings = [words for site in sites for words in site.warnings(found)]
+    sites, found = survey(module.params, module.params["seconds"])
+    findings = [str(advice) for site in sites for advice in site.advice(found)]
     for words in findings:
         module.warn(words)
     module.exit_json(changed=False, findings=findings)

@@ -15,7 +15,7 @@ import socket
 import ssl
 import subprocess
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack
+from contextlib import ExitStack, closing
 from pathlib import Path
 from typing import Any
 
@@ -24,6 +24,7 @@ from web_daemons import FILES, make_certificate, php_fpm, web_servers
 
 ROOT, HOMES = Path("/srv/exposure"), Path("/srv/applications")
 SHARE = ROOT / "share"
+WIKI = HOMES / "wiki/current"
 SCRIPT = "<?php echo 'r', 'an';"
 UPLOAD = "<?php echo 'up', 'load';"
 DENIED = "Require all denied"
@@ -41,7 +42,28 @@ DENIALS = [
     '<FilesMatch "\\.txt$">\nRequire ip 192.0.2.1\n</FilesMatch>',
     OTHERS + "deny from all",
 ]
+DUMPS = [
+    *("db.sql", "old/Site.SQL.gz", "a.sql.tar.zst", "a.sql.1", "a.sqlite", "all.wpress", "backup_2026_1a2b-db.gz"),
+    *("wp-config.php.bak", "wp-config.php~", "wp-content/updraft/log.txt", "wp-content/ai1wm-backups/a.zip"),
+    *("wp-content/uploads/backwpup-1a2b-backups/a.tar", "backup.tar.gz", "dump-2026-01.zip"),
+]
+ON = "RewriteEngine On\n"
+GUARDS = [
+    "RewriteRule . - [F]",
+    "RewriteRule . /index.php [L]",
+    '<IfModule mod_rewrite.c>\r\n\trewriterule "^(.*)$" "-" [nc,R=404]\r\n</IfModule>',
+    "RewriteCond %{HTTP_COOKIE} !logged_in [NC]\nRewriteRule ^ /login/ [R,L]",
+    "RewriteCond %{REQUEST_FILENAME} !-f\nRewriteRule . /404.php\nRewriteRule .* https://login.test/",
+]
+HARMLESS = [
+    "RewriteCond %{HTTP_ACCEPT} webp\nRewriteRule (.+) $1.webp [T=image/webp,L]",
+    "RewriteCond %{REQUEST_FILENAME} !-f\n# Thumbnails\nRewriteCond %{REQUEST_FILENAME} !-d\nRewriteRule . /index.php",
+    "RewriteRule \\.php$ - [F]",
+    "RewriteRule ^old$ /new [R=301,L]\n# RewriteRule . - [F]",
+]
+GATE = ON + "RewriteRule ^images/members/ /index.php [L]\nRewriteRule ^images/nothing/ /index.php [L]"
 Module = Callable[..., dict[str, Any]]
+Put = Callable[[Path, str], None]
 
 
 def write(file: Path, text: str, owner: str = "root") -> None:
@@ -79,8 +101,10 @@ def applications() -> Iterator[None]:
     for name in ("wiki", "closed"):
         links = {"images": SHARE / "images", "data": HOMES / "wiki/local/data", "linked": SHARE / "linked", "loop": "."}
         release(name, wiki, links)
+    release("cached", {"index.php": SCRIPT, ".ha-web-pages": ""}, {})
     write(SHARE / "linked/private/.htaccess", DENIED, "www-data")
     write(SHARE / "linked/private/file.txt", "a secret", "www-data")
+    write(SHARE / "images/members/file.txt", "a secret", "www-data")
     write(ROOT / "plain/index.html", "a page")
     write(ROOT / "plain/own.php", SCRIPT, "www-data")
     with php_fpm():
@@ -102,6 +126,7 @@ class Served:
 
     def search(self, module: Module, name: str, **options: Any) -> list[str]:
         arguments = json.loads((FILES / f"{self.inventory}-search.json").read_text())
+        arguments = {key: value for key, value in arguments.items() if value is not None}
         arguments["virtual_hosts"] = [one for one in arguments["virtual_hosts"] if one["name"] == name]
         result = module("htaccess_info", check=True, python="python3.9", **arguments, **options)
         assert result["changed"] is False
@@ -117,18 +142,18 @@ class Served:
         assert ask("shop", f"{folder}/in/file.txt") == (200, "a file")
 
     @pytest.mark.parametrize("path", ["/", "/linked.php", "/page", "/index.php/files/x.php", "/files/nothing"])
-    def test_release_runs(self, put: Callable[[Path, str], None], path: str) -> None:
+    def test_release_runs(self, put: Put, path: str) -> None:
         put(SHARE / "storage/app/public/.user.ini", f"auto_prepend_file={SHARE}/storage/app/public/x.php")
         assert ask("shop", path) == (200, "ran")
 
     @pytest.mark.parametrize("folder", ["/storage", "/cache", "/files"])
-    def test_htaccess_among_uploads_opens_no_script(self, put: Callable[[Path, str], None], folder: str) -> None:
+    def test_htaccess_among_uploads_opens_no_script(self, put: Put, folder: str) -> None:
         lines = 'Satisfy Any\nAllow from all\n<If "true">\nRequire all granted\nSetHandler none\n</If>'
         put(HOMES / f"shop/current/public{folder}/.htaccess", lines)
         assert ask("shop", f"{folder}/x.php")[0] == 403
 
     @pytest.mark.parametrize("folder", ["/storage", "/cache"])
-    def test_only_access_directives_apply_there(self, put: Callable[[Path, str], None], folder: str) -> None:
+    def test_only_access_directives_apply_there(self, put: Put, folder: str) -> None:
         nested = '<If "true">\n<If "true">\nRequire all granted\n</If>\n</If>\n'
         put(HOMES / f"shop/current/public{folder}/.htaccess", nested + "RewriteEngine On\nRewriteRule txt$ - [G]")
         assert ask("shop", f"{folder}/x.php")[0] == 403
@@ -136,15 +161,86 @@ class Served:
 
     @pytest.mark.parametrize("folder", ["images", "data"])
     @pytest.mark.parametrize("lines", DENIALS, ids=range(len(DENIALS)))
-    def test_denial_holds_where_php_writes(self, put: Callable[[Path, str], None], folder: str, lines: str) -> None:
+    def test_denial_holds_where_php_writes(self, put: Put, folder: str, lines: str) -> None:
         put(HOMES / f"wiki/current/{folder}/.htaccess", OTHERS)
         assert ask("wiki", f"/{folder}/in/file.txt") == (200, "a file")
         put(HOMES / f"wiki/current/{folder}/in/.htaccess", lines)
         assert ask("wiki", f"/{folder}/in/file.txt")[0] == 403
 
+    def test_denial_holds_in_the_release(self, module: Module, put: Put) -> None:
+        deep = "a/b/c/d/e/f/g/h/i/j/k"
+        for folder in (deep, "a/b/shut"):
+            put(WIKI / folder / ".htaccess", DENIED)
+            put(WIKI / folder / "in/file.txt", "a secret")
+        put(WIKI / "a/b/file.txt", "a file")
+        paths = ("/conf/users.txt", "/linked/private/file.txt", f"/{deep}/in/file.txt", "/a//b/%73hut/in/file.txt")
+        assert [ask("wiki", path)[0] for path in paths] == [403] * 4
+        assert ask("wiki", "/a/b/file.txt") == (200, "a file")
+        assert not [words for words in self.search(module, "wiki") if "Open" in words]
+
+    @pytest.mark.parametrize("name", DUMPS)
+    @pytest.mark.parametrize("folder", ["", "images/", "data/"])
+    def test_dumps_are_not_served(self, put: Put, folder: str, name: str) -> None:
+        put(WIKI / folder / name, "all rows")
+        assert ask("wiki", f"/{folder}{name}")[0] == 403
+
+    def test_what_is_no_dump_or_published_is_served(self, put: Put) -> None:
+        for name in ("sample.sql", "images/course/a.sql", "images/a.zip", "sql.js", "a.sql.js", "backup/icon.png"):
+            put(WIKI / name, "for all")
+            assert ask("wiki", f"/{name}") == (200, "for all")
+        assert ask("shop", "/export.sql") == (200, "ran")
+
+    @pytest.mark.parametrize("folder", ["images", "data/in"])
+    @pytest.mark.parametrize("rules", GUARDS, ids=range(len(GUARDS)))
+    def test_rewrite_rules_that_guard_close_their_folder(self, put: Put, folder: str, rules: str) -> None:
+        put(WIKI / folder / ".htaccess", ON + rules)
+        put(WIKI / folder / "a/b c.txt", "a secret")
+        assert ask("wiki", f"/{folder}/a/b%20c.txt")[0] == 403
+        put(WIKI / "images/course/file.txt", "for all")
+        assert ask("wiki", "/images/course/file.txt") == (200, "for all")
+
+    @pytest.mark.parametrize("rules", HARMLESS, ids=range(len(HARMLESS)))
+    def test_other_rewrite_rules_close_nothing(self, module: Module, put: Put, rules: str) -> None:
+        put(WIKI / "images/in/.htaccess", ON + rules)
+        assert ask("wiki", "/images/in/file.txt") == (200, "a file")
+        assert "/images/in" not in "".join(self.search(module, "wiki"))
+
+    def test_rule_for_some_files_does_not_close_all_uploads(self, module: Module, put: Put) -> None:
+        put(WIKI / "images/.htaccess", ON + "RewriteRule ^members/ /index.php [L]")
+        put(WIKI / "data/in/.htaccess", ON + "RewriteRule \\.txt$ /index.php [L]")
+        assert [ask("wiki", f"/{folder}/in/file.txt")[0] for folder in ("images", "data")] == [200, 403]
+        told = "\n".join(self.search(module, "wiki"))
+        assert "where PHP can write. Open: /images/members. " in told
+        assert "nobody gets the files in /data/in: " in told
+
+    def test_password_among_uploads(self, put: Put) -> None:
+        put(ROOT / "users", "ann:{SHA}W6ph5Mm5Pz8GgiULbPgzG37mj9g=\n")
+        put(WIKI / "images/in/.htaccess", f"AuthType Basic\nAuthName x\nAuthUserFile {ROOT}/users\nRequire valid-user")
+        logins = [{}, *({"Authorization": f"Basic {one}"} for one in ("YW5uOndyb25n", "YW5uOnBhc3N3b3Jk"))]
+        assert [head("wiki", "/images/in/file.txt", **login).status for login in logins] == [401, 401, 200]
+
+    @pytest.mark.parametrize(
+        ("name", "policy", "disposition"),
+        [
+            *((name, "sandbox", "attachment") for name in ("images/a.html", "data/a.HTM", "images/a.html.x")),
+            *((name, "sandbox", None) for name in ("images/a.svg", "data/a.xml", "images/untyped")),
+            *((name, None, None) for name in ("images/a.pdf", "images/a.png", "images/course/a.html", "a.html")),
+        ],
+    )
+    def test_uploads_do_not_act_as_the_site(self, put: Put, name: str, policy: str, disposition: str) -> None:
+        put(WIKI / name, "<script>alert(1)</script>")
+        answer = head("wiki", f"/{name}")
+        assert (answer.status, answer.getheader("X-Content-Type-Options")) == (200, "nosniff")
+        assert answer.getheader("Content-Security-Policy") == policy
+        assert answer.getheader("Content-Disposition") == disposition
+
+    def test_page_for_a_missing_upload_is_a_page(self) -> None:
+        answer = head("shop", "/storage/nothing.html")
+        assert (answer.status, answer.getheader("Content-Disposition")) == (200, None)
+
 
 @pytest.fixture
-def put() -> Iterator[Callable[[Path, str], None]]:
+def put() -> Iterator[Put]:
     """Return a function that writes a file as PHP, for one test."""
     with ExitStack() as stack:
 
@@ -169,6 +265,13 @@ def ask(site: str, path: str, tls: bool = False, method: str = "GET") -> tuple[i
         return answer.status, answer.read().decode()
 
 
+def head(site: str, path: str, **headers: str) -> http.client.HTTPResponse:
+    with closing(http.client.HTTPConnection("127.0.0.1", timeout=10)) as connection:
+        connection.request("HEAD", path, headers={"Host": f"{site}.test", **headers})
+        with connection.getresponse() as answer:
+            return answer
+
+
 class TestWithoutOverride(Served):
     inventory = "exposure"
 
@@ -176,7 +279,7 @@ class TestWithoutOverride(Served):
     def test_no_alias_runs_uploads(self, alias: str) -> None:
         assert [ask("shop", alias + path)[0] for path in ("/x.php", "/in/", "/in/file.txt")] == [403, 403, 200]
 
-    def test_denial_holds_behind_an_alias(self, put: Callable[[Path, str], None]) -> None:
+    def test_denial_holds_behind_an_alias(self, put: Put) -> None:
         put(HOMES / "shop/local/var/.htaccess", OTHERS + DENIED)
         assert ask("shop", "/var/in/file.txt")[0] == 403
 
@@ -194,17 +297,36 @@ class TestWithoutOverride(Served):
             client.sendall(b"GET /own.php HTTP/1.0\r\n\r\n")
             assert client.makefile().read().endswith("ran")
 
-    def test_open_folders_are_told_until_the_line_closes_them(self, module: Module) -> None:
-        """closed is wiki with that line."""
-        files = ("/conf/users.txt", "/linked/private/file.txt")
-        assert [ask("wiki", path) for path in files] == [(200, "a secret")] * 2
+    def test_rewrite_rule_of_the_root_is_told_until_a_line_closes_its_folder(self, module: Module, put: Put) -> None:
+        """closed is wiki with such a line."""
+        for name in ("wiki", "closed"):
+            put(HOMES / name / "current/.htaccess", GATE)
+        assert ask("wiki", "/images/members/file.txt") == (200, "a secret")
         assert self.search(module, "wiki") == [
-            'Virtual host "wiki": an .htaccess that denies access has no effect. Open: /conf, /linked/private. '
-            "To close it, write in apache_virtual_hosts: "
-            "{name: wiki, access: [{path: /conf}, {path: /linked/private}]}."
+            'Virtual host "wiki": an .htaccess that denies access has no effect. Open: /images/members. '
+            "To close it, write in apache_virtual_hosts: {name: wiki, allow_override: All}."
         ]
-        assert [ask("closed", path)[0] for path in files] == [403, 403]
+        assert ask("closed", "/images/members/file.txt")[0] == 403
         assert self.search(module, "closed") == []
+
+    def test_nobody_is_a_proxy_by_default(self) -> None:
+        write(WIKI / "told.php", "<?php header('Told: ' . implode(' ', array_keys(getallheaders(), 'forged')));")
+        forged = dict.fromkeys(("X-Forwarded-Host", "Forwarded", "Client-IP", "X-Other"), "forged")
+        assert head("wiki", "/told.php", **forged).getheader("Told") == "X-Other"
+
+    def test_regular_search_writes_what_it_finds(self, put: Put, tmp_path: Path) -> None:
+        program = Path(__file__).parents[2] / "roles/exporter/files/htaccess.py"
+        command = ["python3.9", program, FILES / "exposure-search.json", tmp_path / "figures"]
+
+        def found() -> list[str]:
+            subprocess.run(command, check=True)
+            return [line for line in (tmp_path / "figures").read_text().splitlines() if '{site="wiki"' in line]
+
+        assert not found()
+        put(WIKI / "images/in/.htaccess", "RedirectMatch 403 txt$")
+        [line] = found()
+        assert line.startswith("ha_web_htaccess_finding{")
+        assert "Open: /images/in." in line
 
     def test_search_follows_no_link_of_php_and_reads_no_fifo(self, module: Module) -> None:
         link, fifo = SHARE / "storage/app/public/link", SHARE / "storage/app/public/in/.htaccess"
@@ -216,7 +338,7 @@ class TestWithoutOverride(Served):
             link.unlink()
             fifo.unlink()
 
-    def test_search_is_not_roots(self, module: Module, put: Callable[[Path, str], None]) -> None:
+    def test_search_is_not_roots(self, module: Module, put: Put) -> None:
         put(ROOT / "plain/of-root/.htaccess", DENIED)
         assert self.search(module, "site")
         (ROOT / "plain/of-root").chmod(0o700)
@@ -258,7 +380,7 @@ class TestWithoutOverride(Served):
         for path in ("/own.php/..%2Fhealth", "/health?page=1"):
             assert ask(site, path, tls, "POST") == (200, "ok")
 
-    def test_no_error_page_hides_that_it_is_unhealthy(self, put: Callable[[Path, str], None]) -> None:
+    def test_no_error_page_hides_that_it_is_unhealthy(self, put: Put) -> None:
         put(ROOT / "unhealthy", "")
         assert ask("return", "/health")[0] == 503
 
@@ -282,3 +404,16 @@ class TestWithOverride(Served):
         assert ask("wiki", "/conf/users.txt")[0] == 403
         [words] = self.search(module, "wiki")
         assert "through the link /linked. " in words
+
+    @pytest.mark.parametrize("rules", ["", ON + "RewriteOptions Inherit", "RewriteEngine Off", ON + HARMLESS[0]])
+    @pytest.mark.parametrize("folder", ["images", "images/members"])
+    def test_nothing_among_uploads_cancels_the_rules_of_the_root(self, put: Put, folder: str, rules: str) -> None:
+        put(WIKI / ".htaccess", GATE)
+        put(WIKI / folder / ".htaccess", rules)
+        assert ask("wiki", "/images/members/file.txt") == (200, "ran")
+        assert ask("wiki", "/images/in/file.txt") == (200, "a file")
+
+    def test_page_for_some_addresses_is_not_cached(self, put: Put) -> None:
+        assert [head("cached", "/?a").getheader("X-Cache") for _again in range(2)] == ["MISS", "HIT"]
+        put(HOMES / "cached/current/.htaccess", "Require ip 127.0.0.1")
+        assert [head("cached", "/?b").getheader("X-Cache") for _again in range(2)] == ["MISS", "MISS"]

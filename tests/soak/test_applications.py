@@ -229,7 +229,7 @@ def refused_without_a_change(desk: Desk, *arguments: str) -> str:
 def test_deploy_warns_of_an_open_folder(desk: Desk) -> None:
     desk.run("restore", "--extra-vars=node=web2")
     (FOLDER / "shop/public/private").mkdir()
-    for name, text in {".htaccess": "Require all denied\n", "key.txt": "open"}.items():
+    for name, text in {".htaccess": "RedirectMatch 403 key\n", "key.txt": "open"}.items():
         (FOLDER / "shop/public/private" / name).write_text(text)
     commit("6")
     said = desk.run("deploy", ONLY_SHOP)

@@ -273,13 +273,13 @@ def further_keys(name: str, number: int) -> dict:
     return {
         "files": {
             "public/keys.php": page.replace("KEY", name.upper()),
-            **{f"public/{one}/.htaccess": "Require all denied" for one in ("old", "new")},
-            **{f"public/{one}{ending}": one for one in ("old", "new") for ending in (".txt", "/a.txt")},
+            f"public/{name}/.htaccess": "Require all denied",
+            **{f"public/{one}{ending}": one for one in ("old", "new") for ending in (".txt", "/a.txt", ".sql")},
         },
         "secrets": [name.upper()],
         "links": {"public/link.txt": f"public/{name}.txt"},
         "private": [f"/{name}.txt"],
-        "htaccess": [f"/{name}"],
+        "published": [f"/{name}.sql"],
         "writable": [f"var/{name}"],
         "shared_files": ["config/motto.txt", f"config/{name}.txt"],
         "url": f"http://symfony.example.test:{number}",
@@ -297,7 +297,7 @@ def written_by_php(site: EditedSite) -> set[str]:
 @pytest.mark.parametrize(("name", "other", "number"), [("old", "new", 1), ("new", "old", 70)])
 def test_keys_are_added_and_changed(site: EditedSite, name: str, other: str, number: int) -> None:
     declared(site, "symfony").update(further_keys(name, number))
-    assert f"Open: /{other}. " in site.run("site", WEB_TIER)
+    site.run("site", WEB_TIER)
     one = stranger(site, "symfony")
     site.cluster.run("client", f"truncate --size {number}000000 /tmp/fits; truncate --size {number + 1}M /tmp/large")
     assert one.ask("/keys.php", "--form", "a=@/tmp/fits").text == f"{one.url}:{number} 32 {number} 1"
@@ -305,6 +305,7 @@ def test_keys_are_added_and_changed(site: EditedSite, name: str, other: str, num
     one.wait_until_all("/link.txt", lambda answer: answer.text == name)
     for ending in (".txt", "/a.txt"):
         assert (one.statuses(f"/{name}{ending}"), one.statuses(f"/{other}{ending}")) == ({403}, {200})
+    assert (one.statuses(f"/{name}.sql"), one.statuses(f"/{other}.sql")) == ({200}, {403})
     assert [one.statuses("/me", "--user", f"guest:{word}") for word in (name, other)] == [{200}, {401}]
     assert written_by_php(site) == {f"var/{name}/a", f"config/{name}.txt", "config/motto.txt"}
 

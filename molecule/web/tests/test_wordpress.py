@@ -50,6 +50,21 @@ def test_only_strangers_get_cached_pages(cluster: Cluster) -> None:
     assert stranger.statuses("/wp-admin/install.php") == {403}
 
 
+def test_page_that_a_plugin_withholds_is_not_stored(cluster: Cluster) -> None:
+    plugin = "/srv/applications/blog/current/wp-content/mu-plugins/late.php"
+    code = "<?php add_action('wp_footer', fn () => WP_CACHE && isset($_GET['own']) && define('DONOTCACHEPAGE', true));"
+    stranger = Visitor(cluster, f"https://{NAME}")
+    try:
+        for node in cluster.web:
+            cluster.run(node, f"cat >{plugin} <<'END'\n{code}\nEND")
+        for path, state in (("/?own=1", "MISS"), ("/?all=1", "HIT")):
+            stranger.everywhere(path)
+            assert {(one.status, one.headers["x-cache"]) for one in stranger.everywhere(path)} == {(200, state)}
+    finally:
+        for node in cluster.web:
+            cluster.run(node, f"rm -f {plugin}")
+
+
 def test_editors_wait_at_the_gate_and_readers_do_not(cluster: Cluster) -> None:
     """A release is too short to be sure of it. Who writes to a pipe waits until somebody has come to read."""
     gate = "/run/ha-web-gates/blog.gate"

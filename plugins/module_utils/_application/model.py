@@ -77,11 +77,14 @@ class Application:
     # Whether its site has certificates by ACME.
     acme: bool = False
     private: list[str] = field(default_factory=list)
+    published: list[str] = field(default_factory=list)
     htaccess: list[str] = field(default_factory=list)
     access: list[dict[str, Any]] = field(default_factory=list, repr=False)
     # How long a page is cached; empty for no cache.
     cache: str = ""
     login_cookies: list[str] = field(default_factory=list)
+    vary_headers: list[str] = field(default_factory=list)
+    vary_cookies: list[str] = field(default_factory=list)
     uncached: list[str] = field(default_factory=list)
     tasks: list[dict[str, Any]] = field(default_factory=list, repr=False)
     workers: list[dict[str, Any]] = field(default_factory=list, repr=False)

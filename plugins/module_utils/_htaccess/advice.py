@@ -7,15 +7,28 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from .._application.model import is_below
-from .denials import ALL, FORBIDS, REWRITES, SCRIPTS
-from .search import LINK, UNFINISHED, Folder, Found
+from .._users import WEB_USER
+from .denials import ALL, CLOSES, CLOSES_BELOW, FORBIDS, REWRITES, SCRIPTS
+from .dumps import DUMPS
+from .search import LINK, UNFINISHED, Folder, Found, search
 
 # What access and no_php take, and YAML without quotes.
 _PLAIN = re.compile(r"(/[A-Za-z0-9_.=@+~-]+)+")
 _MOST = 50
+
+
+class Advice(NamedTuple):
+    """What is open, and what to do."""
+
+    site: str
+    text: str
+    remedy: str
+
+    def __str__(self) -> str:
+        return f'Virtual host "{self.site}": {self.text} {self.remedy}'
 
 
 class Site:
@@ -28,6 +41,7 @@ class Site:
         self._overrides = host["allow_override"] != "None"
         self._access = [rule["path"].rstrip("/") for rule in host["access"]]
         self._writable = writable
+        self._written = [url for url in host["access_only"] if url not in host["htaccess"]]
         # nginx always leaves these to Apache.
         self._guarded = [rule["path"].rstrip("/") for rule in host["access"] if "adds" in rule]
         self._guarded += host["htaccess"]
@@ -41,14 +55,22 @@ class Site:
             for url, path in self._folders.items()
         ]
 
-    def warnings(self, findings: Iterable[Found]) -> Iterator[str]:
+    def advice(self, findings: Iterable[Found]) -> Iterator[Advice]:
+        own = sorted(one for one in findings if one.host == self.name)
+        # Of a folder with both kinds CLOSES counts: its rules are meant for all files.
+        closed = {one.url: one.kind for one in reversed(own) if self._closes(one)}
         remedies: dict[str, list[str]] = {}
-        for one in sorted(findings):
-            remedy = self._remedy(one.url, one.kind) if one.host == self.name else ""
-            if remedy and not _within(one.url, remedies.get("access", []) if remedy != UNFINISHED else []):
-                remedies.setdefault(remedy, []).append(one.url)
+        for one in own:
+            remedy, url = self._remedy(one, closed.get(one.url, "")), one.url + one.below
+            if remedy and not _within(url, remedies.get("access", []) if remedy != UNFINISHED else []):
+                remedies.setdefault(remedy, []).append(one.url if remedy == "closed" else url)
         for remedy, urls in remedies.items():
-            yield f'Virtual host "{self.name}": {self._words(remedy, list(dict.fromkeys(urls)))}'
+            yield Advice(self.name, *self._words(remedy, list(dict.fromkeys(urls))))
+
+    def _closes(self, found: Found) -> bool:
+        """Whether Apache closes the folder for its rewrite rules."""
+        below = found.kind == CLOSES_BELOW and found.url not in self._written
+        return (below or found.kind == CLOSES) and _within(found.url, self._written)
 
     def _reaches_apache(self, url: str) -> bool:
         """Whether Apache serves the static files there too."""
@@ -58,33 +80,51 @@ class Site:
             return self._overrides or _within(url, self._access)
         return _within(url, self._nginx_files)
 
-    def _remedy(self, url: str, kind: str) -> str:
+    def _remedy(self, found: Found, closed: str) -> str:
         """The name of the setting that is missing; empty where nothing is open."""
+        url, kind, target = found.url, found.kind, found.url + found.below
         if kind == UNFINISHED:
             return kind
         if kind == LINK:
             return "no_php" if self._runs_uploads(url) else ""
-        if kind in (FORBIDS, REWRITES) and _within(url, self._host["access_only"]):
-            return self._remedy_of_rules(url, kind)
-        if kind == REWRITES or (kind == SCRIPTS and not self._runs_scripts(url)):
+        if self._is_settled(target) or (kind == SCRIPTS and not self._runs_scripts(url)):
             return ""
+        if kind in (FORBIDS, REWRITES, CLOSES, CLOSES_BELOW):
+            return self._remedy_of_rules(found, closed)
         return self._remedy_of_denial(url, kind)
 
-    def _remedy_of_rules(self, url: str, kind: str) -> str:
-        """Where an .htaccess can only say who gets in."""
-        if kind == REWRITES and not self._overrides_at(url):
+    def _is_settled(self, url: str) -> bool:
+        """The inventory says who gets in, or nobody does."""
+        closed = _within(url, self._access) and self._reaches_apache(url)
+        return closed or _within(url, self._host["published"]) or bool(re.search(DUMPS, f"{url}/", re.IGNORECASE))
+
+    def _remedy_of_rules(self, found: Found, closed: str) -> str:
+        if closed:
+            # Where they refuse all to all, that is what they say.
+            return "closed" if found.kind == REWRITES or closed == CLOSES_BELOW else ""
+        if found.kind in (CLOSES, CLOSES_BELOW):
             return ""
-        is_code = _within(url, self._host["htaccess"]) and self._runs_scripts(url)
-        return "allow_override" if is_code else "rules"
+        if _within(found.url, self._written):
+            return "rules"
+        if not self._overrides_at(found.url):
+            return "access" if _within(found.url, self._host["aliases"]) else "allow_override"
+        return "" if self._is_served(found.url + found.below, found.url) else "nginx_apache_files"
 
     def _remedy_of_denial(self, url: str, kind: str) -> str:
-        served = kind == SCRIPTS or self._reaches_apache(url)
+        served = kind == SCRIPTS or self._is_served(url, url)
         if _within(url, self._access) or self._overrides_at(url):
             return "" if served else "nginx_apache_files"
-        if _within(url, self._host["access_only"]) and served:
+        if self._is_in_release(url) or (_within(url, self._host["access_only"]) and served):
             return ""
         whole = kind == ALL and _PLAIN.fullmatch(url)
         return "access" if whole or _within(url, self._host["aliases"]) else "allow_override"
+
+    def _is_served(self, url: str, folder: str) -> bool:
+        """Whether Apache serves the files there, given an .htaccess in this folder."""
+        return self._is_in_release(folder) or self._reaches_apache(url)
+
+    def _is_in_release(self, url: str) -> bool:
+        return bool(self._host["in_release"] and url) and not _within(url, self._host["aliases"])
 
     def _overrides_at(self, url: str) -> bool:
         return self._overrides and not _within(url, self._host["aliases"])
@@ -100,34 +140,45 @@ class Site:
         # An .htaccess with all its rights can undo the rule of the owner.
         return not self._host["root_scripts_only"] or self._overrides_at(link)
 
-    def _words(self, remedy: str, urls: list[str]) -> str:
+    def _words(self, remedy: str, urls: list[str]) -> tuple[str, str]:
         paths = ", ".join(_shown(url) for url in urls[:_MOST]) + (" and more" if len(urls) > _MOST else "")
         urls = urls[:_MOST]
         if remedy == UNFINISHED:
             return (
                 f"the search for .htaccess files was cut short below {paths}: there are too many folders, or their "
-                "storage does not answer. Files that deny access there may have no effect."
+                "storage does not answer.",
+                "Files that deny access there may have no effect.",
             )
         if remedy == "no_php":
             listed = ", ".join([*(one or "/" for one in self._host["no_php"]), *map(_nameable, urls)])
             return (
-                f"scripts that PHP writes can be run through the link {paths}. "
-                f"To prevent it, {self._setting(f'no_php: [{listed}]')}."
+                f"scripts that PHP writes can be run through the link {paths}.",
+                f"To prevent it, {self._setting(f'no_php: [{listed}]')}.",
             )
-        if remedy == "rules":
-            trust = "no_php: []" if self._overrides else "allow_override: All, no_php: []"
-            return (
-                f"the rewrite rules and conditions of the .htaccess in {paths} have no effect, because PHP can write "
-                f"there. If they protect files, {self._setting(self._closing(urls))}, which closes the whole folder. "
-                f"Or write {{{trust}}} there, which applies them and lets uploaded scripts run."
-            )
+        if remedy in ("rules", "closed"):
+            return self._words_of_rules(remedy, paths, urls)
         nginx = self._for_nginx(urls)
         if remedy == "nginx_apache_files":
-            return f"nginx serves files that an .htaccess protects. Open: {paths}. To close it, {nginx}."
+            return f"nginx serves files that an .htaccess protects. Open: {paths}.", f"To close it, {nginx}."
         line = self._closing(urls) if remedy == "access" else "allow_override: All"
         return (
-            f"an .htaccess that denies access has no effect. Open: {paths}. "
-            f"To close it, {self._setting(line)}{f', and {nginx}' if nginx else ''}."
+            f"an .htaccess that denies access has no effect. Open: {paths}.",
+            f"To close it, {self._setting(line)}{f', and {nginx}' if nginx else ''}.",
+        )
+
+    def _words_of_rules(self, remedy: str, paths: str, urls: list[str]) -> tuple[str, str]:
+        trust = "no_php: []" if self._overrides else "allow_override: All, no_php: []"
+        applying = f"Or write {{{trust}}} there, which applies them and lets uploaded scripts run."
+        closing = self._setting(self._closing(urls))
+        if remedy == "closed":
+            return (
+                f"nobody gets the files in {paths}: rewrite rules of an .htaccess guard them, and are not applied "
+                "where PHP can write.",
+                f"If that is right, {closing}. To serve them to all, list them in published. {applying}",
+            )
+        return (
+            f"rewrite rules and conditions of an .htaccess have no effect where PHP can write. Open: {paths}.",
+            f"If they protect files, {closing}, which closes all there. If not, list it in published. {applying}",
         )
 
     def _setting(self, line: str) -> str:
@@ -150,6 +201,13 @@ class Site:
         if self._nginx_files is None or not missing:
             return ""
         return f"write nginx_apache_files: [{', '.join([*(one or '/' for one in self._nginx_files), *missing])}]"
+
+
+def survey(settings: Mapping[str, Any], seconds: float) -> tuple[list[Site], list[Found]]:
+    """Search by the options of the module htaccess_info."""
+    writable = settings["writable"]
+    sites = [Site(host, writable, settings.get("nginx_files")) for host in settings["virtual_hosts"]]
+    return sites, search([one for site in sites for one in site.folders()], writable, WEB_USER, seconds)
 
 
 def _within(path: str, folders: Iterable[str]) -> bool:

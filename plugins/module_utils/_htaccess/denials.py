@@ -6,10 +6,14 @@ from __future__ import annotations
 
 import re
 
+from .rewrites import GUARDS_ALL, GUARDS_SOME, guarded
+
 # By access directives: the whole folder to everybody; some files, or to some clients; scripts alone.
 ALL, SOME, SCRIPTS = "all", "some", "scripts"
 # By other directives: they refuse requests; they send them elsewhere, which may be to a script that asks for a login.
 FORBIDS, REWRITES = "forbids", "rewrites"
+# Where PHP can write, Apache closes the folder for such rules: anywhere; only below the top of the uploads.
+CLOSES, CLOSES_BELOW = "closes", "closes_below"
 
 _NOBODY = re.compile(r"require all denied|deny from all")
 _LETS_IN = re.compile(r"allow from |require (?!all denied)")
@@ -19,14 +23,15 @@ _TRANSPARENT = ("<ifmodule", "<ifversion", "<requireall", "<requireany")
 # Apache refuses these files anyway.
 _HIDDEN = re.compile(r"""<files(match)? (~ )?["']?(\^\\?\.|\\?\.ht|\^\.\*\\\.\(?\[hh\])(?![*+])[^|]*>""")
 _SCRIPTS = re.compile(r"<files(match)? .*ph[p(t\[]")
+_OF_SCRIPTS = re.compile(r"rewriterule \S*\.php\$? ")
 _DEEPEST = 20
 
 
 def denials(text: str) -> set[str]:
-    """Return the kinds that a file has."""
+    """Return the kinds that a file has, but for those of ``rewrites``."""
     found: set[str] = set()
     sections: list[str] = []
-    lines = [" ".join(line.split())[:500] for line in text.lower().replace("\\\n", " ").splitlines()]
+    lines = _lines(text.lower())
     for line in lines:
         if line.startswith("</"):
             sections = sections[:-1]
@@ -35,14 +40,26 @@ def denials(text: str) -> set[str]:
         elif _RESTRICTS.match(line):
             found |= _kind(line, [one for one in sections if not one.startswith(_TRANSPARENT)])
         elif _FORBIDS.match(line):
-            found.add(FORBIDS)
-        elif line.startswith("rewriterule "):
-            found.add(REWRITES)
+            found.add(SCRIPTS if _OF_SCRIPTS.match(line) else FORBIDS)
     lets_in = any(map(_LETS_IN.match, lines))
     if not lets_in and not found and any(line.replace(" ", "") == "orderallow,deny" for line in lines):
         # It denies by itself.
         found |= _kind("deny from all", [one for one in lines if one.startswith("<files")][:1])
     return found - {ALL} | {SOME} if lets_in and ALL in found else found
+
+
+def rewrites(text: str) -> set[tuple[str, str]]:
+    """Return the kinds of its rewrite rules, each with the beginning of the paths that it concerns."""
+    lines = _lines(text)
+    found = {(REWRITES, path) for path in guarded(lines)}
+    if any(line.lower().startswith("rewriteengine on") for line in lines):
+        closing = ((CLOSES, GUARDS_ALL), (CLOSES_BELOW, GUARDS_SOME))
+        found |= {(kind, "") for kind, expression in closing if re.search(expression, text)}
+    return found
+
+
+def _lines(text: str) -> list[str]:
+    return [" ".join(line.split())[:500] for line in text.replace("\\\n", " ").splitlines()]
 
 
 def _kind(line: str, sections: list[str]) -> set[str]:

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import glob
 import json
 import os
 import pwd
@@ -20,7 +21,7 @@ from typing import NamedTuple
 
 from .._application.model import is_below
 from .._users import HTTPD_GID
-from .denials import denials
+from .denials import denials, rewrites
 
 # A link that leads to where PHP can write; a folder whose search has not ended.
 LINK, UNFINISHED = "link", "unfinished"
@@ -31,11 +32,12 @@ _GRACE_S = 5
 
 
 class Found(NamedTuple):
-    """The kind is one of the above, or of the denials."""
+    """The kind is one of the above, or of the denials. ``below`` leads from ``url`` to what a rewrite rule guards."""
 
     host: str
     url: str
     kind: str
+    below: str = ""
 
 
 @dataclass(frozen=True)
@@ -111,9 +113,9 @@ class _Search:
                 self._unfinished.add(folder)
             self._waiting.put(folder)
 
-    def _tell(self, folder: Folder, kind: str) -> None:
+    def _tell(self, folder: Folder, kind: str, below: str = "") -> None:
         with self._changed:
-            self._found.add(Found(folder.host, folder.url, kind))
+            self._found.add(Found(folder.host, folder.url, kind, below))
 
     def _work(self) -> None:
         while True:
@@ -134,8 +136,13 @@ class _Search:
             if self._is_writable(path) and not self._is_writable(folder.linked_from[-1]):
                 self._tell(folder, LINK)
         with suppress(OSError):
-            for kind in denials(_read(f"{path}/.htaccess")):
+            text = _read(f"{path}/.htaccess")
+            for kind in denials(text):
                 self._tell(folder, kind)
+            for kind, beginning in rewrites(text):
+                inside = beginning.removeprefix(f"{folder.url}/").lstrip("/")
+                if (below := _existing(path, inside)) is not None:
+                    self._tell(folder, kind, below)
         # The links among uploads may lead anywhere. A site that is on a share as a whole has links of its own.
         follows = folder.start == "" or not self._is_writable(path)
         with os.scandir(path) as entries:
@@ -150,6 +157,15 @@ class _Search:
 
     def _is_writable(self, path: str) -> bool:
         return any(is_below(path, one) for one in self._writable)
+
+
+def _existing(folder: str, beginning: str) -> str | None:
+    """The path in a folder that holds all whose names begin like that; None where there is no such file."""
+    whole = f"/{beginning}".rstrip("/")
+    if os.path.exists(folder + whole):
+        return whole
+    others = glob.iglob(f"{glob.escape(f'{folder}/{beginning}')}*")
+    return whole.rpartition("/")[0] if any(others) else None
 
 
 def _read(path: str) -> str:

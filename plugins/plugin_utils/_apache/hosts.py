@@ -17,7 +17,7 @@ from . import access
 VIRTUAL_HOST_KEYS = (
     *("name", "server_names", "address", "port", "document_root", "directory_index", "front_controller"),
     *("php_pool", "php_socket", "php_timeout", "allow_override", "options", "headers", "aliases", "access", "env"),
-    *("no_php", "raw"),
+    *("no_php", "published", "raw"),
 )
 # The workers of event, and what they are by default.
 MPM = {
@@ -54,9 +54,10 @@ _Pools = Mapping[str, Mapping[str, Any]] | None
 class VirtualHost:
     """One virtual host; php_socket is empty where it has no PHP.
 
-    Three fields are internal, and for the virtual hosts of applications. With root_scripts_only, no script runs that
+    Four fields are internal, and for the virtual hosts of applications. With root_scripts_only, no script runs that
     somebody else owns. access_only has the folders, by URL, in which an .htaccess can only say who gets in.
     htaccess has those that the application names for that; nginx serves none of their files.
+    With in_release, that holds for each folder below the document root too.
     """
 
     name: str
@@ -70,6 +71,7 @@ class VirtualHost:
     php_socket: str
     php_timeout: int
     no_php: Sequence[str]
+    published: Sequence[str]
     allow_override: str
     options: Sequence[str]
     headers: Mapping[str, str]
@@ -80,6 +82,7 @@ class VirtualHost:
     root_scripts_only: bool = False
     access_only: Mapping[str, str] = field(default_factory=dict)
     htaccess: Sequence[str] = ()
+    in_release: bool = False
 
     @property
     def endpoint(self) -> str:
@@ -208,6 +211,7 @@ def _host(entry: Entry, name: str, defaults: Mapping[str, Any], pools: _Pools, s
         php_socket=socket,
         php_timeout=entry.integer("php_timeout", (1, 86400), defaults["php_timeout"]),
         no_php=[one.rstrip("/") for one in _words(entry, "no_php", _FOLDER, "the path of a folder", uploads)],
+        published=[one.rstrip("/") for one in _words(entry, "published", _FOLDER, "the path of a URL", [])],
         allow_override=_override(entry, defaults["allow_override"]),
         options=_options(entry),
         headers=_texts(entry, "headers", _HEADER, "Write {X-Frame-Options: DENY}."),
@@ -222,7 +226,7 @@ def _of_application(host: VirtualHost, shares: Sequence[str]) -> VirtualHost:
     """Root owns all of a release, so what somebody else owns was written by PHP. An empty no_php trusts that too."""
     urls = [*shared({"": host.document_root, **host.aliases}, shares), *host.no_php]
     access_only = _access_only(host, urls, trusted=not host.no_php)
-    return replace(host, root_scripts_only=bool(host.no_php), access_only=access_only)
+    return replace(host, root_scripts_only=bool(host.no_php), access_only=access_only, in_release=True)
 
 
 def with_htaccess(host: VirtualHost, urls: Sequence[str]) -> VirtualHost:
@@ -231,16 +235,36 @@ def with_htaccess(host: VirtualHost, urls: Sequence[str]) -> VirtualHost:
 
 
 def _access_only(host: VirtualHost, urls: Sequence[str], trusted: bool) -> dict[str, str]:
-    folders = {"": host.document_root, **host.aliases}
     if trusted and host.allow_override != "None":
         # They stay with allow_override, which does not reach aliases.
-        urls = [url for url in urls if _alias(folders, url)]
-    return {url: folders[alias] + url.removeprefix(alias) for url in urls for alias in [_alias(folders, url)]}
+        urls = [url for url in urls if _alias(host, url)]
+    return {url: _path(host, url) for url in urls}
 
 
-def _alias(folders: Mapping[str, str], url: str) -> str:
+def places(host: VirtualHost) -> dict[str, list[str]]:
+    """Return what apache2.conf has rules for, by kind. Only ``uploads`` are URLs.
+
+    ``written`` are the folders of access_only that PHP writes to. Those of ``below_rules`` are subject to the rewrite
+    rules of the document root too.
+    """
+    written = {url: path for url, path in host.access_only.items() if url not in host.htaccess}
+    overrides = host.allow_override != "None"
+    return {
+        "uploads": list(dict.fromkeys([*host.no_php, *written])) if host.no_php else [],
+        "written": list(dict.fromkeys(written.values())),
+        "below_rules": [path for url, path in written.items() if overrides and url and not _alias(host, url)],
+        "published_files": [_path(host, url) for url in host.published],
+    }
+
+
+def _path(host: VirtualHost, url: str) -> str:
+    alias = _alias(host, url)
+    return (host.aliases[alias] if alias else host.document_root) + url.removeprefix(alias)
+
+
+def _alias(host: VirtualHost, url: str) -> str:
     """The first alias that a URL lies in, as Apache chooses it; empty for the document root."""
-    return next((alias for alias in folders if alias and f"{url}/".startswith(f"{alias}/")), "")
+    return next((alias for alias in host.aliases if alias and f"{url}/".startswith(f"{alias}/")), "")
 
 
 def _php(entry: Entry, pools: _Pools) -> tuple[str, str]:

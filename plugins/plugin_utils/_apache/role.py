@@ -13,19 +13,20 @@ from operator import itemgetter
 from typing import Any
 
 from ...module_utils._application.model import Application
+from ...module_utils._htaccess.dumps import DUMPS
+from ...module_utils._htaccess.rewrites import GUARDS_ALL, GUARDS_SOME
 from ...module_utils._problems import Problem, report
 from .._application import derived
 from .._fields import whole
 from .._inventory import plain
 from .._role import Role
 from . import access
-from .hosts import LOOPBACK, OWN_PORTS, VirtualHost, endpoint, mpm, occupied, read, taken, with_htaccess
+from .hosts import LOOPBACK, OWN_PORTS, VirtualHost, endpoint, mpm, occupied, places, read, taken, with_htaccess
 
 # What the module htaccess_info is given: not env and the like, which may hold secrets.
 _SEARCHED = (
     *("name", "document_root", "php_socket", "no_php", "allow_override", "aliases", "root_scripts_only"),
-    "access_only",
-    "htaccess",
+    *("access_only", "htaccess", "in_release", "published"),
 )
 _OBSOLETE = Problem(
     "apache_php_socket",
@@ -93,6 +94,7 @@ def _guarded(host: VirtualHost, application: Application) -> VirtualHost:
         *({"path": one, "allow": []} for one in derived.private(application)),
     ]
     host = replace(host, access=[*host.access, *({**one, "adds": True} for one in rules)])
+    host = replace(host, published=[*host.published, *(url.rstrip("/") for url in application.published)])
     return with_htaccess(host, [url.rstrip("/") for url in application.htaccess])
 
 
@@ -135,8 +137,11 @@ def _configuration(values: Mapping[str, Any], hosts: Sequence[VirtualHost]) -> d
     return {
         "listen": list(dict.fromkeys(one for listed in endpoints for one in listed)),
         "over_tls": over_tls,
+        "dumps": DUMPS,
+        "guards": {"all": GUARDS_ALL, "some": GUARDS_SOME},
         "virtual_hosts": [
-            {**asdict(host), "endpoint": host.endpoint, "endpoints": listed} for host, listed in zip(hosts, endpoints)
+            {**asdict(host), "endpoint": host.endpoint, "endpoints": listed, **places(host)}
+            for host, listed in zip(hosts, endpoints)
         ],
         "logins": [
             {"file": rule["file"], "name": name, "password": password}

@@ -24,6 +24,7 @@ KEYS = (
     *("once", "once_back", "once_timeout", "hold", "warm", "keep", "tls", "sessions", "database"),
     *("writable", "shared_files", "links", "each", "install", "administrator", "title", "url", "settings", "secrets"),
     *("private", "access", "htaccess", "extensions", "upload_size", "cache", "login_cookies", "uncached", "revalidate"),
+    *("published", "vary_headers", "vary_cookies"),
     *("tasks", "workers"),
 )
 _INSIDE = re.compile(r"((?!\.{1,2}/)[A-Za-z0-9_.-]+/)+")
@@ -35,6 +36,8 @@ _SIZE = re.compile(r"(?i)([1-9][0-9]{0,5}) ?([kmg])(i?b)?")
 _TIME = re.compile(r"[1-9][0-9]{0,5}[smhd]?")
 _EXTENSION = re.compile(r"[a-z0-9][a-z0-9_.+-]*")
 _COOKIE = re.compile(r"[A-Za-z0-9_.*-]+")
+_ONE_COOKIE = re.compile(r"[A-Za-z0-9_.-]+")
+_HEADER = re.compile(r"[A-Za-z0-9-]+")
 _LINE = re.compile(r"[^\x00-\x1f]+")
 _LOGIN = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*")
 _EMAIL = re.compile(r"(?a)\w[\w.+'-]*@[\w-]+(\.[\w-]+)+")
@@ -109,6 +112,7 @@ def _application(name: str, entry: Entry) -> Application:
         url=entry.match("url", _URL, "the address of a site", "Write https://www.example.org.").lower().rstrip("/"),
         acme=_acme(entry),
         private=_urls(entry, "private"),
+        published=_urls(entry, "published"),
         htaccess=_urls(entry, "htaccess"),
         access=access.read(entry),
         upload_size=_size(entry),
@@ -116,6 +120,8 @@ def _application(name: str, entry: Entry) -> Application:
         revalidate=entry.integer("revalidate", (0, 86400), 0),
         cache=_cache(entry),
         login_cookies=entry.words("login_cookies", _COOKIE, "the name of a cookie", "Write session, or user_*."),
+        vary_headers=entry.words("vary_headers", _HEADER, "the name of a header", "Write CF-IPCountry."),
+        vary_cookies=entry.words("vary_cookies", _ONE_COOKIE, "the name of one cookie", "Write currency, without *."),
         uncached=_urls(entry, "uncached"),
         tasks=tasks(entry.problems, f"{entry.item}, tasks", entry.get("tasks")),
         workers=workers(entry.problems, f"{entry.item}, workers", entry.get("workers")),

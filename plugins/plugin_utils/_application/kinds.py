@@ -19,7 +19,10 @@ SECTIONS = {"with_administrator": "administrator", "with_cache": "cache"}
 OWN_KEYS = ("uploads", "installer", "setting_format", "not_undone")
 _FOLDERS = ("shared", "local", "writable", "shared_files")
 # An application adds to these. Any other key replaces the kind's.
-_ADDED = (*_FOLDERS, "private", "htaccess", "secrets", "extensions", "login_cookies", "uncached")
+_ADDED = (
+    *(*_FOLDERS, "private", "published", "htaccess", "secrets", "extensions"),
+    *("login_cookies", "vary_headers", "vary_cookies", "uncached"),
+)
 _MERGED = ("files", "links", "settings")
 # Its entry changes the keys of the kind's with the same name.
 _NAMED = ("tasks", "workers")

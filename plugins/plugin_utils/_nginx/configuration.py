@@ -14,11 +14,11 @@ from dataclasses import replace
 from typing import Any
 
 from ...module_utils._acme_paths import CERTIFICATES, file_name
+from ...module_utils._htaccess.dumps import DUMPS
 from ...module_utils._track_paths import share_away
-from . import applications
+from . import applications, headers
 from .fields import text
-from .files import EVERYTHING, Left, left_to_apache
-from .general import PASSED
+from .files import EVERYTHING, Left, left_to_apache, passes_to_apache
 from .model import CHALLENGES, HEALTH, Action, Declaration, Pool, Route, Settings, Site
 from .pools import STORAGE, TLS_TWIN
 from .requests import is_for_challenges, needs_tls, serves_proxies_in_plain
@@ -55,7 +55,7 @@ _BARE_REQUEST = (
     "proxy_pass_request_body off;",
     'proxy_set_header Content-Length "";',
     'proxy_set_header Connection "";',
-    *PASSED,
+    *headers.PASSED,
     "proxy_cache off;",
 )
 _WHY = {STORAGE: "On shared storage, for which no worker of nginx waits.", "apache": "Apache's rules protect it."}
@@ -178,6 +178,12 @@ class Builder:
         lines += redirect
         if raw and (served := self.declared.values["applications"].get(site.name)):
             lines += applications.maintenance(served.application, self._headers(site))
+        if raw and self._is_application(site):
+            lines += applications.htaccess(
+                [one.expression for one in self._left(site) if one != Left(EVERYTHING, site.pool)]
+            )
+        if raw and headers.set_by(site.settings.raw):
+            lines += headers.checked(self.declared, site.settings.raw)
         lines.append(f"if (-e {self._hidden(site)}) {{ return 404; }}")
         return {
             "item": site.item,
@@ -247,7 +253,8 @@ class Builder:
         files = [*limits, *self._expires(settings.expires)]
         by_apache = [(one, self._by_apache(one, site, limits)) for one in self._left(site)]
         if site.pool:
-            files.append("try_files $uri @pool;")
+            guard = applications.BELOW_HTACCESS if self._is_application(site) else ""
+            files.append(f"try_files {guard}$uri @pool;")
             passing = [*limits, *self._pages(site)]
         else:
             files += ["index index.html;", "try_files $uri $uri/ =404;"]
@@ -259,6 +266,7 @@ class Builder:
             if site.pool:
                 yield _location("@pool", passing)
             yield _location(scripts, passing, "Scripts are run, never shown.")
+            yield _location(f"~* {text(DUMPS)}", passing, "Nor are dumps and backups, unless the pool does it.")
             return
         routes = {f"route_{number}": route for number, route in enumerate(site.routes)}
         choose = _GO_TO.format(self._choice(name, routes, site))
@@ -288,7 +296,7 @@ class Builder:
         served = self.declared.values["applications"].get(site.name)
         if not (served and served.application.cache):
             return self._pass(site.pool, site.settings)
-        caching = [*applications.cached(served.application), *self._headers(site, cached=True)]
+        caching = [*applications.cached(self.declared, served.application), *self._headers(site, cached=True)]
         return [*self._pass(site.pool, site.settings), *caching]
 
     def _route(self, name: str, label: str, route: Route, site: Site) -> dict[str, Any]:
@@ -307,6 +315,8 @@ class Builder:
         if settings.expires:
             lines.append(f"expires {settings.expires};")
         lines += self._act(route.action, settings)
+        if headers.set_by(own.raw) and not own.websockets:
+            lines += headers.checked(self.declared, own.raw)
         return _location(f"@{label}", lines, item=route.item, raw=own.raw)
 
     def _act(self, action: Action, settings: Settings) -> list[str]:
@@ -332,7 +342,7 @@ class Builder:
         lines = [f"proxy_pass ${name};" if f"{name}{TLS_TWIN}" in self.pools else f"proxy_pass http://{name};"]
         if upgrade:
             # They replace those of the level above, and must all be there.
-            lines += PASSED
+            lines += [*headers.PASSED, *headers.checked(self.declared, settings.raw if settings else ())]
             lines += ["proxy_set_header Upgrade $http_upgrade;", "proxy_set_header Connection $connection_upgrade;"]
         for kind, value, usual in (
             ("connect", pool.connect_timeout, "5s"),
@@ -364,7 +374,7 @@ class Builder:
         rest = f"${name}_rest"
         first = self._chain(name, routes, rest)
         entries = [[text(one.expression), f"apache_{number}"] for number, one in enumerate(self._left(site))]
-        entries.append([text(SCRIPT), "pool"])
+        entries += [[text(SCRIPT), "pool"], [text(f"~*{DUMPS}"), "pool"]]
         self.maps.append(_map("$uri", rest, entries, "files", f"{site.item}, what no route takes"))
         return first
 
@@ -384,6 +394,9 @@ class Builder:
 
     def _left(self, site: Site) -> list[Left]:
         return list(left_to_apache(self.declared, site))
+
+    def _is_application(self, site: Site) -> bool:
+        return site.name in self.declared.values["applications"] and passes_to_apache(self.declared, site)
 
     def _hidden(self, site: Site) -> str:
         """The variable of the hidden file that a request is for, empty where Apache must look."""
@@ -406,8 +419,8 @@ class Builder:
         hsts = site.tls.hsts if site.tls else 0
         # Over plain HTTP browsers ignore it.
         strict = {"Strict-Transport-Security": f"max-age={hsts}"} if hsts else {}
-        for headers in (strict, self.declared.values["headers"], site.settings.headers, more or {}):
-            wanted.update({name.lower(): (name, value) for name, value in headers.items()})
+        for added in (strict, self.declared.values["headers"], site.settings.headers, more or {}):
+            wanted.update({name.lower(): (name, value) for name, value in added.items()})
         for name, value in wanted.values():
             if value:
                 variable = self.own_headers.setdefault((name, value), f"$header_{len(self.own_headers)}")

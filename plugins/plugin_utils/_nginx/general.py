@@ -9,18 +9,11 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ...module_utils._acme_paths import NGINX_VARIABLES
-from .applications import cache_maps
+from . import headers
+from .applications import cache_maps, htaccess_maps
 from .fields import block
 from .model import Declaration
 
-# What nginx passes to a server of a pool. X-Forwarded-For is what is known, and not what a client says of itself.
-PASSED = (
-    "proxy_set_header Host $named_host;",
-    "proxy_set_header X-Real-IP $remote_addr;",
-    "proxy_set_header X-Forwarded-For $forwarded_for;",
-    "proxy_set_header X-Forwarded-Proto $forwarded_proto;",
-    "proxy_set_header X-Request-ID $kept_request_id;",
-)
 # What applications need beyond nginx's own sizes, by the directives that must fit each other: who writes one of them in
 # raw writes them all. A large answer waits in a file, and not the pool's server for a slow client.
 _SIZES = {
@@ -34,6 +27,8 @@ _SIZES = {
     r"client_body_temp_path": ["client_body_temp_path /var/lib/nginx/ha-web-body;"],
     r"proxy_temp_path": ["proxy_temp_path /var/lib/nginx/ha-web-proxy 1 2;"],
     r"fastcgi_temp_path": ["fastcgi_temp_path /var/lib/nginx/ha-web-fastcgi 1 2;"],
+    r"proxy_headers_hash_bucket_size": ["proxy_headers_hash_bucket_size 256;"],
+    r"variables_hash_bucket_size": ["variables_hash_bucket_size 256;"],
 }
 _LOG = "/var/log/nginx/access.log"
 _LOG_FORMATS = {
@@ -63,14 +58,16 @@ def general(declared: Declaration, zones: list[str]) -> Iterator[str]:
         _files(values),
         _client(declared, raw),
         _log(values, raw),
-        _proxy(),
+        _proxy(declared),
     ):
         yield from ("", *paragraph)
     if any(one.websockets for one in settings):
         yield from block("map $http_upgrade $connection_upgrade", "default upgrade;", '"" "";')
+    if values["applications"]:
+        yield from ("", *htaccess_maps())
     cached = [one for one in values["applications"].values() if one.application.cache]
     if cached or any(one.cache for one in settings):
-        yield from ("", *_cache(values["cache_size"]), *(cache_maps(cached) if cached else ()))
+        yield from ("", *_cache(declared), *(cache_maps(cached) if cached else ()))
     if zones:
         yield from ("", "limit_req_status 429;", *zones)
     if any(one.connections for one in settings):
@@ -146,6 +143,7 @@ def _client(declared: Declaration, raw: str) -> Iterator[str]:
         '"~^1:(?<given_request_id>[A-Za-z0-9._-]{1,128})$" $given_request_id;',
         "default $request_id;",
     )
+    yield from headers.maps(declared)
 
 
 def _log(values: Mapping[str, Any], raw: str) -> Iterator[str]:
@@ -156,27 +154,29 @@ def _log(values: Mapping[str, Any], raw: str) -> Iterator[str]:
     yield f"access_log {_LOG} ha_web{buffer};"
 
 
-def _proxy() -> Iterator[str]:
+def _proxy(declared: Declaration) -> Iterator[str]:
     yield "# A client of HTTP/1.0 may name no host; Apache, spoken to in HTTP/1.1, insists on one."
     yield from block("map $http_host $named_host", "default $http_host;", '"" $server_addr;')
     yield ""
     yield "proxy_http_version 1.1;"
     yield 'proxy_set_header Connection "";'
-    yield from PASSED
+    yield from headers.PASSED
+    yield from headers.checked(declared, declared.values["raw"])
     yield "proxy_connect_timeout 5s;"
     yield "# A request that may have changed something is never sent twice: not without non_idempotent."
     yield "proxy_next_upstream error timeout;"
     yield "proxy_next_upstream_tries 2;"
 
 
-def _cache(size: str) -> Iterator[str]:
+def _cache(declared: Declaration) -> Iterator[str]:
+    size = declared.values["cache_size"]
     # A reload takes another path only with another size of the zone: up to 0.5.0 they were /var/cache/nginx and 10m.
     yield f"proxy_cache_path /var/cache/ha-web-nginx levels=1:2 keys_zone=ha_web:12m max_size={size} inactive=1d"
     yield "    use_temp_path=off;"
-    yield "proxy_cache_key $forwarded_proto$proxy_host$named_host$request_uri;"
+    yield headers.key("$forwarded_proto$proxy_host$named_host$request_uri", *headers.url_claims(declared))
     yield "proxy_cache_lock on;"
-    yield "proxy_cache_background_update on;"
-    yield "proxy_cache_use_stale error timeout updating http_500 http_502 http_503 http_504;"
+    yield "# Not while updating: an answer that is not stored replaces nothing, so a withdrawn page would stay."
+    yield "proxy_cache_use_stale error timeout http_500 http_502 http_503 http_504;"
 
 
 def _tls(values: Mapping[str, Any]) -> Iterator[str]:

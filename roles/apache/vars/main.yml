@@ -13,6 +13,8 @@ __apache_steps:
   - template: {src: users.j2, dest: "{item}", group: www-data, mode: "0640"}
     each: "{{ __apache_config.logins | map(attribute='file') | unique }}"
     secret: true
+  # For the role exporter, which searches for .htaccess files between runs.
+  - template: {src: search.json.j2, dest: /etc/apache2/ha-web-search.json, mode: "0600"}
   - template: {src: apache2.conf.j2, dest: /etc/apache2/apache2.conf, validate: /usr/sbin/apache2ctl -t -f %s}
     read_by: apache2
   - systemd_service: {name: apache2, state: started, enabled: true}

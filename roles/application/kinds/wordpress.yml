@@ -13,6 +13,38 @@ login_cookies: [wordpress_logged_in_*, wordpress_sec_*, wordpress_rec_*, wp-post
                 woocommerce_*, wp_woocommerce_*, PHPSESSID]
 uncached: [/wp-admin, /wp-login.php, /wp-cron.php]
 
+with_cache:
+  # WooCommerce takes the visitor's country from these; the cookies are those of currency switchers.
+  vary_headers: [CF-IPCountry, X-Country-Code]
+  vary_cookies: [wmc_current_currency, wcml_client_currency, yay_currency_widget, aelia_cs_selected_currency,
+                 aelia_customer_country, aelia_customer_state, aelia_tax_exempt]
+  files:
+    wp-content/mu-plugins/ha-web-page-cache.php: |
+      <?php
+      /**
+       * Plugin Name: Page cache
+       * Description: Tells nginx which pages it must not store.
+       */
+      defined('ABSPATH') || exit;
+      (function () {
+          // These show pages by the visitor's address or country, and say so in no header.
+          $plugins = 'restricted-site-access|password-protected|ip-geo-block|ip-location-block|iq-block-country'
+              . '|ip2location-|geoip-detect|wp-ban|woocommerce-product-price-based-on-countries';
+          $by_address = false;
+          add_action('plugins_loaded', function () use ($plugins, &$by_address) {
+              $by_address = preg_grep("#/(mu-)?plugins/($plugins)#i", get_included_files())
+                  || (class_exists('WooCommerce', false)
+                      && get_option('woocommerce_default_customer_address') === 'geolocation');
+          }, PHP_INT_MIN);
+          // The headers wait for the page: a shortcode in its last line may still object.
+          add_action('template_redirect', fn () => ob_start(null, 4 << 20), PHP_INT_MAX);
+          header_register_callback(function () use (&$by_address) {
+              if ($by_address || (defined('DONOTCACHEPAGE') && DONOTCACHEPAGE)) {
+                  header('X-Accel-Expires: 0');
+              }
+          });
+      })();
+
 # WordPress ends with status 0 whatever has gone wrong. To AJAX it says why without a page around it.
 once: &upgrade |
   php -r '
@@ -46,7 +78,6 @@ tasks:
 with_administrator:
   database: true
   private: [/wp-config.php, /wp-content/debug.log]
-  htaccess: [/wp-content/plugins/akismet]
   secrets: [AUTH_KEY, SECURE_AUTH_KEY, LOGGED_IN_KEY, NONCE_KEY,
             AUTH_SALT, SECURE_AUTH_SALT, LOGGED_IN_SALT, NONCE_SALT]
   settings:
@@ -81,6 +112,13 @@ with_administrator:
           unset($tests['async']['background_updates'], $tests['direct']['update_temp_backup_writable']);
           return $tests;
       }];
+      // Plugins learn of the page cache by WP_CACHE, which must not wake what a plugin for caching has left behind.
+      if (!defined('WP_CACHE') && !defined('WP_CONTENT_DIR')
+          && is_file(__DIR__ . '/wp-content/mu-plugins/ha-web-page-cache.php')) {
+          define('WP_CACHE', true);
+          $GLOBALS['wp_filter']['enable_loading_advanced_cache_dropin'][10][] =
+              ['accepted_args' => 0, 'function' => fn () => false];
+      }
       defined('ABSPATH') || define('ABSPATH', __DIR__ . '/');
       require_once ABSPATH . 'wp-settings.php';
   install: |

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-__exporter_steps: "{{ __exporter_steps_of_all + (__exporter_steps_of_directors if __exporter_directs else []) }}"
+__exporter_steps: "{{ __exporter_steps_of_all + (__exporter_steps_of_directors if __exporter_directs else [])
+  + __exporter_steps_of_search }}"
 __exporter_steps_of_all:
   - apt:
       name: "{{ __exporter_config.daemons | map(attribute='unit') + (['openssl'] if __exporter_certified else []) }}"
@@ -86,6 +87,23 @@ __exporter_steps_of_directors:
     restarts: "{item}"
   - systemd_service: {name: "{item}", state: started, enabled: true}
     each: *readers
+# The search for .htaccess files that PHP has written since the last run.
+__exporter_steps_of_search:
+  - file: {path: "{{ __exporter_shared }}/{item}", state: directory}
+    each: [_application, _htaccess]
+    when: "{{ __exporter_web }}"
+  - copy: {src: "{{ role_path }}/../../plugins/module_utils/{item}", dest: "{{ __exporter_shared }}/{item}"}
+    each: [_users.py, _application/model.py, _htaccess/advice.py, _htaccess/denials.py, _htaccess/dumps.py,
+           _htaccess/rewrites.py, _htaccess/search.py]
+    when: "{{ __exporter_web }}"
+  - copy: {src: htaccess.py, dest: "{{ __exporter_programs }}/htaccess.py"}
+    when: "{{ __exporter_web }}"
+  - template: {src: "{item}.j2", dest: "/etc/systemd/system/{item}"}
+    each: [ha-web-htaccess.timer, ha-web-htaccess.service]
+    restarts: ha-web-htaccess.timer
+    present: "{{ __exporter_web }}"
+  - systemd_service: {name: ha-web-htaccess.timer, state: started, enabled: true}
+    present: "{{ __exporter_web }}"
 __exporter_role:
   name: exporter
   owns:
@@ -96,6 +114,7 @@ __exporter_role:
     - "{{ __exporter_textfiles }}/ha_web_ipvs.prom"
     - "{{ __exporter_textfiles }}/ha_web_certificates.prom"
     - "{{ __exporter_textfiles }}/ha_web_acme.prom"
+    - "{{ __exporter_textfiles }}/ha_web_htaccess.prom"
     - "{{ __exporter_requests }}*"
   # Of the packages, which leave them behind.
   directories: ["{{ __exporter_textfiles }}"]
@@ -118,6 +137,8 @@ __exporter_textfiles: /var/lib/prometheus/node-exporter
 __exporter_links: /etc/ha-web-exporter/textfiles
 __exporter_programs: /usr/lib/ha-web-exporter
 __exporter_configuration: /etc/ha-web-exporter/director.json
+# Of the role apache.
+__exporter_search: /etc/apache2/ha-web-search.json
 __exporter_state: /var/lib/ha-web-exporter
 # The package nginx rotates it with its own logs.
 __exporter_requests: /var/log/nginx/ha-web-requests.log

@@ -134,6 +134,11 @@ groups:
         for: 30s
         labels: {severity: warning}
         annotations: *words
+      - alert: HaWebHtaccessIgnored
+        expr: max without (text, remedy) (ha_web_finding{code="htaccess_ignored"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
       - alert: HaWebTaskFailed
         expr: max without (text, remedy) (ha_web_finding{code="task_failed"})
         for: 15s

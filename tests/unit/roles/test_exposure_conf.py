@@ -21,7 +21,7 @@ from typing import Any
 import pytest
 from ansible_collections.lvs.ha_web.plugins.filter.deprecated import apache_configuration, nginx_errors
 from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.advice import Site
-from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.denials import denials
+from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.denials import denials, rewrites
 from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.search import Found
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._apache import hosts
 from unit.support.nginx_examples import TLS
@@ -59,7 +59,7 @@ def checked_over_tls(host: str = "") -> dict[str, Any]:
 
 
 SHOP = {"public": "public", "front_controller": "/index.php", "shared": ["storage"], "local": ["public/cache", "var"]}
-WIKI = {"shared": ["images"], "local": ["data"]}
+WIKI = {"shared": ["images"], "local": ["data"], "published": ["/images/course", "/sample.sql"]}
 INVENTORY = {
     "ha_web_topology": {"nodes": {"web1": {"listeners": [], "mounts": [{"path": "/srv/exposure/share"}]}}},
     "ha_web_applications": [
@@ -72,7 +72,7 @@ INVENTORY = {
     "apache_virtual_hosts": [
         {"name": "site"},
         {"name": "shop", "aliases": {"/var": "/srv/applications/shop/local/var", "/other": "/srv/exposure/other"}},
-        {"name": "closed", "access": [{"path": "/conf"}, {"path": "/linked/private"}]},
+        {"name": "closed", "access": [{"path": "/images/members"}]},
         {"name": "trusted", "no_php": []},
         {"name": "limit", "server_names": ["limit.test"], "access": [{"path": "/shut"}]},
         *({"name": name, "server_names": [f"{name}.test"], "raw": raw} for name, raw in APACHE_RAW.items()),
@@ -88,10 +88,17 @@ INVENTORY = {
 # It has nginx leave all files of all sites to Apache.
 OVERRIDING = {
     **{key: INVENTORY[key] for key in ("ha_web_topology", "ha_web_document_root")},
-    "ha_web_applications": [application("shop", **SHOP), application("wiki", **WIKI, once="true")],
+    "ha_web_applications": [
+        application("shop", **SHOP),
+        application("wiki", **WIKI, once="true"),
+        application("cached", cache=True),
+    ],
     "apache_allow_override": "All",
     "nginx_raw": PASSWORD,
-    "nginx_sites": [{"name": "default"}, *({"name": name, "raw": ["auth_basic off;"]} for name in ("shop", "wiki"))],
+    "nginx_sites": [
+        {"name": "default"},
+        *({"name": name, "raw": ["auth_basic off;"]} for name in ("shop", "wiki", "cached")),
+    ],
 }
 CHALLENGES = "/.well-known/acme-challenge"
 TO_CERTBOT = {"path": CHALLENGES, "pool": "certbot"}
@@ -99,14 +106,23 @@ TO_CERTBOT = {"path": CHALLENGES, "pool": "certbot"}
 SECURED: dict[str, dict[str, Any]] = {
     "www": {"tls": {**TLS, "hsts": True}, "routes": [{"path": "/old", "redirect": "/new"}, TO_CERTBOT]},
     "cached": {"cache": "1m", "pool": "certbot"},
+    "own": {"raw": ["proxy_set_header X-Forwarded-Port 8443;"]},
+    "socket": {"websockets": True},
     "password": {"raw": PASSWORD, "routes": [{"path": "/", "pool": "apache"}, TO_CERTBOT]},
     "webroot": {"raw": PASSWORD, "routes": [{"path": "/", "pool": "apache"}]},
     "certificate": {"raw": CERTIFICATE, "routes": [{"path": CHALLENGES, "alias": "/srv/exposure/tokens"}]},
     "moved": {"redirect": "https://www.test", "routes": [TO_CERTBOT]},
     "acme": {"tls": "acme"},
 }
+VARYING = {"vary_headers": ["CF-IPCountry"], "vary_cookies": ["currency", "my-language"]}
 PROXIED = {
+    "ha_web_applications": [
+        application("shop", cache=True, login_cookies=["login"], **VARYING),
+        application("office", cache=True, vary_headers=["x-real-ip"], vary_cookies=["currency"]),
+        application("news", cache="1s", login_cookies=["login"]),
+    ],
     "ha_web_document_root": "/srv/exposure/plain",
+    "apache_virtual_hosts": [{"name": "site", "published": ["/sample.sql"]}],
     "nginx_trusted_proxies": ["127.0.0.2"],
     "nginx_real_ip_header": "CF-Connecting-IP",
     "nginx_pools": [{"name": "certbot", "servers": ["127.0.0.1:8402"]}],
@@ -191,11 +207,34 @@ def test_own_location_of_health(health: bool) -> None:
         ("RewriteRule ^private/ - [NC,F]", "forbids"),
         ("RedirectMatch 403 /x", "forbids"),
         ('<If "true">\nRequire all denied\n</If>', "forbids"),
-        ("RewriteRule . /index.php [L]", "rewrites"),
+        ("RewriteRule \\.php$ - [F]", "scripts"),
     ],
 )
 def test_what_a_file_denies(text: str, kinds: str) -> None:
     assert denials(text) == set(kinds.split())
+
+
+@pytest.mark.parametrize(
+    ("text", "paths"),
+    [
+        ("RewriteRule . /index.php [L]", [""]),
+        ("RewriteRule paid/ /gate.php", ["", "paid/"]),
+        ("RewriteRule ^Files/paid/ /gate.php", ["Files/paid/"]),
+        ("RewriteCond %{REQUEST_FILENAME} -s\nRewriteRule ^up(/_kept/.*\\.\\w+)$ index.php?f=$1", ["up/_kept/"]),
+        ("RewriteRule ^docs?/(a|b) /login [R,L]", ["doc"]),
+        ("RewriteRule ^(a|b)/ /login [R=302]", [""]),
+        ("RewriteCond %{REQUEST_URI} ^/up/paid\nRewriteRule ^(.*)$ /gate.php", ["/up/paid"]),
+        # Front controllers, and redirects.
+        ("RewriteRule ^index\\.php$ - [L]\nRewriteCond %{REQUEST_FILENAME} !-f\nRewriteRule . /index.php [L]", []),
+        ("RewriteCond %{REQUEST_FILENAME} -f\nRewriteRule ^ - [L]\nRewriteRule ^ %{ENV:BASE}/index.php [L]", []),
+        ("RewriteRule .* - [E=HTTP_AUTHORIZATION:%{HTTP:Authorization}]\nRewriteRule ^$ index.php", []),
+        ("RewriteCond %{HTTPS} off\nRewriteRule ^ https://%{HTTP_HOST}%{REQUEST_URI} [R,L]", []),
+        ("RewriteRule ^old/(.*) /new/$1 [R=301,L]", []),
+        ("RewriteCond %{HTTP_ACCEPT} webp\nRewriteRule (.+)\\.jpg$ $1.webp [T=image/webp,L]", []),
+    ],
+)
+def test_what_rewrite_rules_guard(text: str, paths: list[str]) -> None:
+    assert sorted(path for _kind, path in rewrites(text)) == paths
 
 
 ALL = {"allow_override": "All"}
@@ -208,7 +247,11 @@ ALL = {"allow_override": "All"}
         ({}, None, "/conf", "some", "{name: site, allow_override: All}."),
         ({}, None, "", "all", "{name: site, allow_override: All}."),
         ({}, None, "/a/b c\n", "all", 'Open: "/a/b c\\n".'),
-        ({}, None, "", "rewrites", ""),
+        ({}, None, "", "rewrites", "{name: site, allow_override: All}."),
+        (ALL, None, "", "rewrites", ""),
+        ({}, None, "/wp-content/updraft", "all", ""),
+        ({"published": ["/conf"]}, None, "/conf", "all", ""),
+        ({"name": "app"}, [], "/conf", "some", ""),
         ({}, None, "/wp-content/uploads", "scripts", ""),
         (ALL, None, "/conf", "all", ""),
         (ALL, [], "/conf", "all", "To close it, write nginx_apache_files: [/conf]."),
@@ -221,8 +264,8 @@ ALL = {"allow_override": "All"}
         ({"name": "app"}, None, "/files", "link", ""),
         ({"name": "app", **ALL}, None, "/files", "link", "no_php: ["),
         ({"name": "app"}, None, "/up/x", "all", ""),
-        ({"name": "app"}, None, "/up", "rewrites", ""),
-        ({"name": "app"}, None, "/up", "forbids", "rewrite rules and conditions of the .htaccess in /up have no"),
+        ({"name": "app"}, None, "/up", "rewrites", "Open: /up."),
+        ({"name": "app"}, None, "/up", "forbids", "have no effect where PHP can write. Open: /up."),
         ({"name": "app", **ALL}, None, "/up", "rewrites", "Or write {no_php: []}"),
         ({"name": "app", "no_php": [], **ALL}, None, "/up", "forbids", ""),
     ],
@@ -231,7 +274,7 @@ def test_advice(keys: dict[str, Any], nginx_files: list[str] | None, url: str, k
     writable = ["/var/www/html/up"] if "name" in keys else []
     values = {"virtual_hosts": [{"name": "site", **keys}], "applications": ["app"], "shares": writable}
     [host] = apache_configuration(values)["virtual_hosts"]
-    told = "".join(Site(host, writable, nginx_files).warnings([Found(host["name"], url, kind)]))
+    told = "".join(map(str, Site(host, writable, nginx_files).advice([Found(host["name"], url, kind)])))
     assert words in told if words else not told
 
 
@@ -239,12 +282,13 @@ def test_advice(keys: dict[str, Any], nginx_files: list[str] | None, url: str, k
     ("override", "kind", "words"),
     [
         ("None", "some", ""),
-        ("None", "rewrites", ""),
+        ("None", "rewrites", "allow_override: All"),
         ("None", "forbids", "allow_override: All"),
         ("All", "forbids", ""),
     ],
 )
 def test_advice_for_a_folder_of_htaccess(override: str, kind: str, words: str) -> None:
     [host] = hosts.read({"virtual_hosts": [{"name": "app", "allow_override": override}], "applications": ["app"]})[0]
-    told = "".join(Site(asdict(hosts.with_htaccess(host, ["/lib"])), [], []).warnings([Found("app", "/lib/a", kind)]))
+    site = Site(asdict(hosts.with_htaccess(host, ["/lib"])), [], [])
+    told = "".join(map(str, site.advice([Found("app", "/lib/a", kind)])))
     assert words in told if words else not told

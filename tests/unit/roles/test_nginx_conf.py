@@ -15,7 +15,9 @@ from typing import Any
 
 import pytest
 import yaml
+from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.dumps import DUMPS
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._nginx import declaration
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._nginx.fields import text
 from unit.support.nginx_conf import ROLE, render
 from unit.support.nginx_examples import API, BOTH, EXAMPLES, TLS, site
 
@@ -78,11 +80,12 @@ def test_first_route_that_fits_is_taken() -> None:
     rendered = render(pools=[API], sites=[site(routes=routes)])
     maps = re.findall(r"map (\S+) (\$site_\S+) \{\n(.*?)    \}", rendered, re.DOTALL)
     chain = {name: (source, [line.strip() for line in body.splitlines()]) for source, name, body in maps}
+    dumps = f"{text(f'~*{DUMPS}')} pool;"
     assert chain == {
         "$site_0_route_0": ("$uri", [r'"~^/a(/|\\z)" $site_0_route_0_1;', "default $site_0_route_1;"]),
         "$site_0_route_0_1": ("$request_method", [r'"~^(POST)\\z" route_0;', "default $site_0_route_1;"]),
         "$site_0_route_1": ("$http_x_beta", ['"~." $site_0_rest;', "default route_1;"]),
-        "$site_0_rest": ("$uri", [r'"~*\\.(php|phar|phtml)(/|\\z)" pool;', "default files;"]),
+        "$site_0_rest": ("$uri", [r'"~*\\.(php|phar|phtml)(/|\\z)" pool;', dumps, "default files;"]),
     }
 
 

@@ -38,13 +38,13 @@ def files(variables: dict[str, Any]) -> dict[str, str]:
     made = nginx.evaluate_expression(trust_as_template(lookup))
     if made["errors"]:
         return {"errors": made["errors"]}
-    [search] = DataLoader().load_from_file(str(REPO / "roles/apache/tasks/htaccess.yml"), trusted_as_template=True)
+    templates = {name: (REPO / f"roles/apache/templates/{name}.j2") for name in ("apache2.conf", "search.json")}
     return {
-        "apache2.conf": apache.template(
-            trust_as_template((REPO / "roles/apache/templates/apache2.conf.j2").read_text()), escape_backslashes=False
-        ),
         "nginx.conf": "\n".join(made["lines"]) + "\n",
-        "search.json": json.dumps(apache.template(search["lvs.ha_web.htaccess_info"]), indent=1) + "\n",
+        **{
+            name: apache.template(trust_as_template(file.read_text()), escape_backslashes=False)
+            for name, file in templates.items()
+        },
     }
 
 

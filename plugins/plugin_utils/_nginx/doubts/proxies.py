@@ -14,7 +14,7 @@ from ..._role import Role
 from ..._topology.declared.fields import names
 from ..declaration import DEFAULTS
 from ..fields import settings
-from ..general import PASSED
+from ..headers import PASSED, set_by
 from ..model import Declaration
 from ..requests import serves_proxies_in_plain
 
@@ -80,7 +80,7 @@ def _persistence(role: Role) -> Iterator[Problem]:
 
 def _headers(declared: Declaration) -> Iterator[Problem]:
     for item, raw in _raws(declared):
-        own = {value.partition(" ")[0].lower() for value in settings(raw, "proxy_set_header")}
+        own = set_by(raw)
         if item == "nginx_raw":
             if twice := [name for name in _BELIEVED if name.lower() in own]:
                 yield Problem(item, f"pools get {names(twice)} twice: the role sets it too.", "Remove the line.")

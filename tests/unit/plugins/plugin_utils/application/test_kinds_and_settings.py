@@ -103,3 +103,17 @@ def test_address_and_ports(keys: dict[str, Any], variables: dict[str, Any], url:
 def test_the_manual_has_every_kind_and_key() -> None:
     page = (REPO / "docs/kinds.md").read_text()
     assert [one for one in (*kinds.names()[1:], *kinds.OWN_KEYS, *kinds.SECTIONS) if f"`{one}`" not in page] == []
+
+
+def test_what_varies_a_page_adds_to_the_kind() -> None:
+    one = read(kind="wordpress", cache=True, vary_headers="X-Region", vary_cookies=["currency"])
+    assert {"CF-IPCountry", "X-Region"} <= set(one.vary_headers)
+    assert {"wmc_current_currency", "currency"} <= set(one.vary_cookies)
+
+
+@pytest.mark.parametrize(
+    ("key", "value"), [("vary_headers", "a b"), ("vary_cookies", "cart_*"), ("published", "*.sql")]
+)
+def test_what_nginx_or_apache_could_not_take_is_named(key: str, value: str) -> None:
+    said = report_of(short(ha_web_applications=[{**SHOP, key: [value]}]))
+    assert said.startswith("1 error") and f'{key} "{value}"' in said

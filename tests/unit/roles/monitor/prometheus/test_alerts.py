@@ -84,6 +84,7 @@ STORAGE_ALERTS = {
 SITE_ALERTS = {
     "all fail": ["PagesFailing critical site=blog"],
     "maintenance": [],
+    "open folder": ["HtaccessIgnored warning site=blog"],
     "half in maintenance": ["MaintenanceDiffers warning site=blog"],
 }
 TASK_ALERTS = {

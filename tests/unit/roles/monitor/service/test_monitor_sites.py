@@ -30,6 +30,7 @@ from unit.roles.monitor.service.test_monitor_database import nodes
 from unit.roles.monitor.service.test_monitor_state import FOUND, codes, told
 
 CLOSED = 'ha_web_maintenance{application="blog"} 1\n'
+OPEN = 'ha_web_htaccess_finding{site="blog",text="Open: /paid.",remedy="Close it."} 1\n'
 GONE = WEB.replace('www"} 1', 'www"} 0')
 WITHOUT_WEB2 = directors(*(one.but(checks={"web1": 1, "web2": 0}, weights={WEB_1: 1}) for one in (MASTER, BACKUP)))
 
@@ -54,6 +55,7 @@ VISITS = {
     "and the next did not": (web(0, 9, ago=600), web(1), "ok", []),
     "maintenance": (web(0, 9, text=WEB + CLOSED), web(text=WEB + CLOSED), "maintenance", []),
     "half in maintenance": (web(text=WEB + CLOSED), web(9), "differs", ["w maintenance_differs"]),
+    "open folder": (web(9, text=WEB + OPEN), web(9, text=WEB + OPEN), "ok", ["w htaccess_ignored"]),
     "old figures": (web(0, 9, text=WEB.replace(str(NOW - 1), "1")), web(9), "ok", ["w sites_stale"]),
 }
 
@@ -69,6 +71,15 @@ def test_figures(tmp_path):
     [site] = told(configuration(tmp_path), nodes(web1=web(147, 3), web2=web(90, 0, 60)))["sites"]
     keys = ("requests_per_second", "failed", "cached", "median_seconds", "slow_seconds")
     assert [site[key] for key in keys] == [10, 0.01, 0.2, 0.0688, 0.0969]
+
+
+def test_what_servers_find_in_htaccess_files_is_told_once(tmp_path):
+    more = OPEN.replace("/paid", "/local")
+    [one] = told(configuration(tmp_path), nodes(web1=web(text=WEB + OPEN), web2=web(text=WEB + OPEN + more)))[
+        "findings"
+    ]
+    assert (one["text"], one["remedy"]) == ("blog: Open: /local. Open: /paid.", "Close it.")
+    assert one["nodes"] == ["web1", "web2"]
 
 
 def tree(made):
