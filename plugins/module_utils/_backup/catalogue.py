@@ -19,6 +19,8 @@ from .model import BackupError, count
 
 TAG = "ha-web"
 COMPLETE, PARTIAL, BEFORE_RESTORE, PROOF = "complete", "partial", "before-restore", "proof"
+# The kind of a proof that has found the repository damaged.
+DAMAGE = "damage"
 _UNITS = {"database": "table", "share": "file"}
 _DAY_S = 86400
 # How long those stay that the rules of keep do not count.
@@ -141,6 +143,11 @@ class Catalogue:
 
     def of(self, site: str, kind: str) -> list[Snapshot]:
         return [one for one in self.snapshots if (one.site, one.kind) == (site, kind)]
+
+    def damage(self, site: str) -> Snapshot | None:
+        """Return the proof that has found some, unless one has passed since."""
+        proofs = [one for one in self.snapshots if one.site == site and one.kind in (PROOF, DAMAGE)]
+        return proofs[-1] if proofs and proofs[-1].kind == DAMAGE else None
 
     def choose(self, named: str, part: str = "") -> Backup:
         """Return the one with this ID, else the newest of this day or of all, unless that could be a surprise."""

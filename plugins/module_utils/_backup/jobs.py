@@ -7,11 +7,11 @@ from __future__ import annotations
 import fcntl
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 
-from . import proof, repository, status
-from .catalogue import COMPLETE, PROOF, Catalogue, tags
-from .model import PLAYBOOK, BackupError, Settings, count, not_set_up
+from . import damage, proof, repository, status
+from .catalogue import COMPLETE, DAMAGE, PROOF, Catalogue, tags
+from .model import PLAYBOOK, REPAIR, BackupError, Settings, count, not_set_up
 from .restic import Restic, opened
 from .save import Saving
 
@@ -26,20 +26,22 @@ def back_up(settings: Settings, say: Say, planned: str = "") -> str:
     with _job(settings, "backup", planned) as (restic, site):
         if _done_by_another(restic, site, COMPLETE, planned):
             return "Another server has made this backup."
-        if settings.read("restoring"):
-            remedy = f"Run {PLAYBOOK} to its end. To give the restore up, remove {settings.path('restoring')}."
-            raise BackupError("A restore has begun and not ended, so nothing is backed up.", remedy)
-        made = Saving(restic, site, say).save(planned=planned)
-        backup = look(restic).choose(made)
+        _refuse_during_restore(settings)
+        saving = Saving(restic, site, say)
+        made = saving.save(planned=planned)
+        found = look(restic)
+        backup = found.choose(made)
+        if failed := found.damage(site):
+            text = f"The backup {backup.title} was made, but may be unreadable: it builds on the repository's data,"
+            raise BackupError(f"{text} which the proof of {failed.date} UTC has found damaged.", REPAIR, "damaged")
         try:
             removed = repository.prune(restic, site)
         except BackupError as error:
             text = f"The backup {backup.title} was made, but old ones cannot be removed. {error.text}"
             raise BackupError(text, error.remedy, error.cause) from None
         look(restic)
-        return (
-            f"Made the backup {backup.title}: {backup.contents or 'there is nothing in it'}. {removed}{backup.warnings}"
-        )
+        contents = backup.contents or "there is nothing in it"
+        return " ".join([f"Made the backup {backup.title}: {contents}.", *saving.notes, removed]) + backup.warnings
 
 
 def prove(settings: Settings, say: Say, planned: str = "") -> str:
@@ -47,14 +49,48 @@ def prove(settings: Settings, say: Say, planned: str = "") -> str:
     with _job(settings, "proof", planned) as (restic, site):
         if _done_by_another(restic, site, PROOF, planned):
             return "Another server has made this proof."
-        found = look(restic)
-        if not (backups := found.of(site, COMPLETE)):
-            return "There is no backup to prove yet."
+        return _prove(restic, site, say, planned)
+
+
+def _prove(restic: Restic, site: str, say: Say, planned: str = "") -> str:
+    found = look(restic)
+    if not (backups := found.of(site, COMPLETE)):
+        return "There is no backup to prove yet."
+
+    def note(kind: str) -> None:
+        noted = tags({"kind": kind, "of": backups[-1].id[:8], "planned": planned})
+        restic.run("backup", "--force", f"--host={site}", noted, str(restic.settings.path("site")))
+
+    try:
         said = proof.prove(restic, found.choose(backups[-1].id), say)
-        noted = tags({"kind": PROOF, "of": backups[-1].id[:8], "planned": planned})
-        restic.run("backup", f"--host={site}", noted, str(settings.path("site")))
-        look(restic)
-        return said
+    except BackupError as error:
+        if error.cause == "damaged":
+            with suppress(BackupError):
+                note(DAMAGE)
+        raise
+    note(PROOF)
+    look(restic)
+    return said
+
+
+def repair(settings: Settings, say: Say) -> str:
+    """It ends with a proof, and counts as one."""
+    with _job(settings, "proof", "") as (restic, site):
+        _refuse_during_restore(settings)
+        say("Reading all of the repository")
+        damage.drop_packs(restic)
+        Saving(restic, site, say, anew=True).save()
+        say("Looking for what older backups lack")
+        damage.refuse_losses(restic, look(restic))
+        said = _prove(restic, site, say)
+    status.ended(settings, "backup", None)
+    return f"The repository is sound. {said}"
+
+
+def _refuse_during_restore(settings: Settings) -> None:
+    if settings.read("restoring"):
+        remedy = f"Run {PLAYBOOK} to its end. To give the restore up, remove {settings.path('restoring')}."
+        raise BackupError("A restore has begun and not ended, so nothing is backed up.", remedy)
 
 
 def refresh(settings: Settings) -> str:

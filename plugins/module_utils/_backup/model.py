@@ -21,13 +21,14 @@ PROGRAM = "/usr/local/sbin/ha-web-backup"
 # The server that a proof loads dumps into runs as this user.
 USER = "ha-web-backup"
 PLAYBOOK = "lvs.ha_web.backups"
+REPAIR = "Check its disk, and run ha-web-backup repair on a web server."
 
 
 class BackupError(Exception):
-    """What has gone wrong, on one line with its remedy. ``cause`` is one word, for programs."""
+    """What has gone wrong, on one line with its remedy. ``cause`` is one word, for programs, as ``details`` are."""
 
-    def __init__(self, text: str, remedy: str, cause: str = "other") -> None:
-        self.text, self.remedy, self.cause = " ".join(text.split()), remedy, cause
+    def __init__(self, text: str, remedy: str, cause: str = "other", details: str = "") -> None:
+        self.text, self.remedy, self.cause, self.details = " ".join(text.split()), remedy, cause, details
         super().__init__(f"{self.text} {remedy}")
 
 

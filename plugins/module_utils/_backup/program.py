@@ -19,6 +19,7 @@ from .restic import opened
 _COMMANDS = {
     "backup": "back up now, and remove old backups",
     "prove": "restore the last backup on trial",
+    "repair": "find damaged data in the repository, back up anew, and prove that",
     "list": "list the backups in the repository",
     "refresh": "tell the monitor what the repository has",
     "prune": "remove old backups, also from a repository that is full",
@@ -60,6 +61,7 @@ def main(arguments: Sequence[str], file: str = SETTINGS) -> int:
         work: dict[str, Callable[[], str]] = {
             "backup": lambda: jobs.back_up(settings, say, planned),
             "prove": lambda: jobs.prove(settings, say, planned),
+            "repair": lambda: jobs.repair(settings, say),
             "list": lambda: jobs.listing(settings),
             "refresh": lambda: jobs.refresh(settings),
             "prune": lambda: jobs.prune(settings),

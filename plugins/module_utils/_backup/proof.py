@@ -5,12 +5,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from functools import partial
 
 from .._galera.sql import GaleraError
-from . import database_proof
+from . import database_proof, staging
 from .catalogue import Backup, words
-from .files import members
 from .model import BackupError, count
 from .restic import Restic
 
@@ -26,22 +24,16 @@ def prove(restic: Restic, backup: Backup, say: Callable[[str], None]) -> str:
     files = 0
     for part in (one for one in backup.parts if one.startswith("share/") and backup.size(one)):
         say(f"Restoring the {words(part)}")
-        found = restic.patiently(partial(_files, restic, backup.parts[part].id, backup.parts[part].path))
+        found = staging.read(restic, backup.parts[part].id, backup.parts[part].path)
         if found < backup.size(part):
             raise _wrong(backup, f"the {words(part)} has {found} of its {backup.size(part)} files")
         files += found
     if lost := [key for key in backup.tags if key.startswith(("database/", "share/")) and key not in backup.parts]:
         raise _wrong(backup, f"the snapshot of the {words(lost[0])} is gone")
-    restic.patiently(partial(_files, restic, backup.id, "/"))
+    staging.read(restic, backup.id, "/")
     seen = (count(rows, "row"), count(files, "file"), count(len(backup.releases), "release"))
     return f"The backup {backup.title} can be restored: {', '.join(seen)}.{unproved}{backup.warnings}"
 
 
 def _wrong(backup: Backup, what: str) -> BackupError:
     return BackupError(f"The backup {backup.title} cannot be restored: {what}.", "Back up again, and prove that one.")
-
-
-def _files(restic: Restic, snapshot: str, path: str) -> int:
-    """restic compares each piece with its checksum."""
-    with restic.dump(snapshot, path) as stream:
-        return sum(member.isfile() for member, _content in members(stream))

@@ -13,12 +13,12 @@ import subprocess
 import tempfile
 import time
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import IO, Any, NamedTuple, TypeVar, cast
 
 from .._users import User
-from .model import BackupError, Settings
+from .model import REPAIR, BackupError, Settings
 from .patterns import literal
 from .scratch import need_room
 
@@ -32,7 +32,15 @@ _FULL = re.compile(
     r'(?i)no space left|(quota|cap) exceeded|insufficient storage|storage ?full|\(507\)|Write: sftp: "Failure"'
 )
 _ABSENT = re.compile(r"(?is)unable to open config file.*(no such file|does not exist|not found|\b404\b)")
+_NO_BUCKET = re.compile(r"(?i)bucket does not exist|NoSuchBucket")
+_PACK_LOST = re.compile(r"pack \w+: (does not exist|unexpected file size)")
+_DAMAGED = re.compile(
+    r"repository contains errors|ciphertext verification failed|(wrong|invalid) data returned|hash does not match"
+    r"|(blob|id|tree) .*not found|not found in (the )?(index|repository)"
+    r"|<data/\w+>.*(no such file|does not exist|too short)"
+)
 _PREFIX = re.compile(r"(?m)^(.*(returned error, retrying after \S+|\) failed:)|Fatal:( unable to open config file:)?) ")
+_ADVICE = re.compile("Is there a repository|The repository (contains|is) damaged")
 _NOISE = re.compile(r"Warning: Permanently added|signal interrupt|github\.com/|\s|$")
 _SSH = ("BatchMode=yes", "IdentitiesOnly=yes", "ConnectTimeout=20", "ServerAliveInterval=15", "LogLevel=ERROR")
 
@@ -117,8 +125,8 @@ class Restic:
         self.run("restore", snapshot, f"--target={folder}", f"--include={literal(path)}")
         return os.path.join(folder, path.lstrip("/"))
 
-    def run(self, *arguments: str, reader: User | None = None) -> Said:
-        return self.patiently(lambda: self.once(*arguments, reader=reader))
+    def run(self, *arguments: str, through: Sequence[str] = ()) -> Said:
+        return self.patiently(lambda: self.once(*arguments, through=through))
 
     def patiently(self, work: Callable[[], T]) -> T:
         """Do it again while the repository is locked. A lock is stale when nobody has renewed it for 30 minutes."""
@@ -134,13 +142,14 @@ class Restic:
             tried = True
 
     def once(
-        self, *arguments: str, reader: User | None = None, feed: IO[bytes] | None = None, limit: float = float("inf")
+        self, *arguments: str, through: Sequence[str] = (), feed: IO[bytes] | None = None, limit: float = float("inf")
     ) -> Said:
-        """A backup that could not read some files succeeds, and names them in its errors."""
+        """A backup that could not read some files succeeds, and names them in its errors. ``through`` starts it."""
         end = time.monotonic() + limit
-        with tempfile.TemporaryFile(dir=self._private) as output, self._started(arguments, output, feed, reader) as run:
-            process, errors = run
-            while process.poll() is None and time.monotonic() < end and not _FULL.search(errors()):
+        with ExitStack() as stack:
+            output = stack.enter_context(tempfile.TemporaryFile(dir=self._private))
+            process, errors = stack.enter_context(self._started(arguments, output, feed, through))
+            while process.poll() is None and time.monotonic() < end and not _is_hopeless(errors()):
                 with suppress(subprocess.TimeoutExpired):
                     process.wait(1)
             if process.returncode not in ((0, _SOME_UNREAD) if arguments[0] == "backup" else (0,)):
@@ -148,9 +157,9 @@ class Restic:
             return Said(_text(output), errors())
 
     @contextmanager
-    def dump(self, snapshot: str, path: str) -> Iterator[IO[bytes]]:
-        """Yield a file's content, or a folder as tar. Read it to its end: only then is it known to be whole."""
-        with self._started(("dump", snapshot, path), subprocess.PIPE) as (process, errors):
+    def stream(self, *arguments: str) -> Iterator[IO[bytes]]:
+        """Yield its output. Read it to its end: only then is it known to be whole."""
+        with self._started(arguments, subprocess.PIPE) as (process, errors):
             try:
                 yield cast("IO[bytes]", process.stdout)
                 process.communicate()
@@ -162,9 +171,9 @@ class Restic:
 
     @contextmanager
     def _started(
-        self, arguments: Sequence[str], output: Any, feed: IO[bytes] | None = None, reader: User | None = None
+        self, arguments: Sequence[str], output: Any, feed: IO[bytes] | None = None, through: Sequence[str] = ()
     ) -> Iterator[tuple[subprocess.Popen[bytes], Callable[[], str]]]:
-        command = ["nice", *(_as_user(reader) if reader else ()), *self.command, *arguments]
+        command = ["nice", *through, *self.command, *arguments]
         with tempfile.TemporaryFile(dir=self._private) as errors:
             given = feed or subprocess.DEVNULL
             with subprocess.Popen(
@@ -190,20 +199,32 @@ class Restic:
                 return BackupError(f"The disk of {settings.state} is full.", "Free space on this server.")
             remedy = "Give it more room. Or lower keep in ha_web_backup, run site, and run ha-web-backup prune."
             return BackupError(f"{name} is full.", remedy, "full")
-        if _ABSENT.search(errors):
+        if _ABSENT.search(errors) or _NO_BUCKET.search(errors):
             return BackupError(f"{name} does not exist.", "Mount its disk, or correct its address.", "absent")
         if "already locked" in errors:
             remedy = "Let the other restic end. The lock of one that has died is removed after 30 minutes."
             return BackupError(f"{name} is locked.", remedy, "locked")
-        errors = _PREFIX.sub("", errors.partition("Is there a repository")[0])
+        if _PACK_LOST.search(errors) or _DAMAGED.search(errors):
+            text, remedy, cause = f"{name} is damaged", REPAIR, "damaged"
+        else:
+            text, remedy, cause = "restic fails", "Fix that, and try again.", "other"
+        return BackupError(f"{text}: {self._gist(errors)}.", remedy, cause, errors)
+
+    def _gist(self, errors: str) -> str:
+        errors = _PREFIX.sub("", _ADVICE.split(errors)[0])
         lines = list(dict.fromkeys(line for line in errors.splitlines() if not _NOISE.match(line)))
         words = re.sub(r"://[^/\s]*@", "://", " ".join(dict.fromkeys(lines[:1] + lines[-2:])))
-        for secret in (one for one in (settings.password, *settings.environment.values()) if len(one) > 15):
+        for secret in (one for one in (self.settings.password, *self.settings.environment.values()) if len(one) > 15):
             words = words.replace(secret, "...")
-        return BackupError(f"restic fails: {words[:400].rstrip('.')}.", "Fix that, and try again.")
+        return words[:400].rstrip(".")
 
 
-def _as_user(user: User) -> list[str]:
+def _is_hopeless(errors: str) -> bool:
+    """restic would go on trying."""
+    return any(one.search(errors) for one in (_FULL, _NO_BUCKET, _PACK_LOST))
+
+
+def as_user(user: User) -> list[str]:
     """With a capability it can use root's files here, and no other process of that user can look into it."""
     ids = [f"--reuid={user.uid}", f"--regid={user.gid}", "--clear-groups"]
     return ["setpriv", *ids, "--inh-caps=+dac_override,+fowner", "--ambient-caps=+dac_override,+fowner"]

@@ -7,9 +7,9 @@ from __future__ import annotations
 import gzip
 import os
 import shutil
-import tempfile
+import stat
 from collections.abc import Iterable
-from contextlib import ExitStack
+from contextlib import closing
 from dataclasses import replace as with_changes
 from pathlib import Path, PurePosixPath
 
@@ -18,10 +18,9 @@ from .._application.disk import run
 from .._application.model import Application, is_below
 from .._application.node import Node
 from .._atomic_write import replace
-from .._users import acting_as
-from . import scratch, shares
+from . import scratch, shares, staging
 from .catalogue import BEFORE_RESTORE
-from .files import Writer, members
+from .files import Writer
 from .model import BackupError, Settings, count, new_site
 from .plan import Item, Plan
 from .restic import Restic, opened
@@ -80,19 +79,15 @@ def folder(restic: Restic, item: Item) -> tuple[bool, str]:
     """Return whether anything was written, and what."""
     mount = next((one for one in restic.settings.shares.values() if is_below(item.target, one)), "")
     device, user = (shares.device(mount), shares.user_of(mount)) if mount else (0, None)
-    source, target = PurePosixPath(item.path), PurePosixPath(item.target).relative_to(mount or "/")
-    # restic gives a single file without its owner and mode.
-    is_folder = restic.nodes(item.snapshot, item.path)[0]["type"] == "dir"
-    if not is_folder and os.path.isdir(item.target) and PurePosixPath(item.target).name != source.name:
-        target /= source.name
-    writer = Writer(mount or "/", item.overwrite, device)
-    dumped = restic.dump(item.snapshot, str(source if is_folder else source.parent))
-    with dumped as stream, ExitStack() as rights:
-        if user:
-            rights.enter_context(acting_as(user))
-        for member, content in members(stream):
-            if (path := PurePosixPath("/", member.name)).is_relative_to(source):
-                writer.write(target / path.relative_to(source), member, content)
+    name, target = os.path.basename(item.path), PurePosixPath(item.target).relative_to(mount or "/")
+    goes_into = os.path.isdir(item.target) and target.name != name
+
+    def take(below: PurePosixPath, source: str, like: os.stat_result) -> None:
+        is_single_file = not below.parts and not stat.S_ISDIR(like.st_mode)
+        writer.write(target / (name if is_single_file and goes_into else below), source, like)
+
+    with closing(Writer(mount or "/", item.overwrite, device, user)) as writer:
+        staging.read(restic, item.snapshot, item.path, take)
     # NFS has written each file when it was closed.
     if not user and writer.changed:
         run(["sync", "--file-system", mount or item.target])
@@ -103,7 +98,7 @@ def folder(restic: Restic, item: Item) -> tuple[bool, str]:
 def applications(restic: Restic, made: Plan, declared: Iterable[Application]) -> None:
     """Put back releases, secrets and what else servers generate. The next run of site takes them from there."""
     settings = restic.settings
-    with tempfile.TemporaryDirectory(dir=settings.path("tmp")) as root:
+    with scratch.folder(settings) as root:
         restic.run("restore", made.backup, f"--target={root}")
         for one in (one for one in declared if one.name in made.releases):
             saved, release = Path(f"{root}{one.home}"), made.releases[one.name]

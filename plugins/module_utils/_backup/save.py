@@ -9,13 +9,14 @@ import re
 import secrets
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from functools import partial
 from typing import IO
 
-from . import database, shares
-from .catalogue import COMPLETE, PARTIAL, gap_tags, tags, words
+from . import brick, database, repository, shares
+from .catalogue import COMPLETE, PARTIAL, Snapshot, gap_tags, tags, words
 from .model import BackupError
-from .restic import Restic
+from .restic import OPENS_S, Restic, Said, as_user
 
 # A dump ends when the writer moves, or a table is altered.
 ATTEMPTS, PAUSE_S = 3, 10
@@ -27,10 +28,14 @@ _OF_ONE_PART = ("database", "share", "disk")
 class Saving:
     """Of the databases, shares and applications in the settings. One that fails keeps no other out of the backup."""
 
-    def __init__(self, restic: Restic, site: str, say: Callable[[str], None]) -> None:
+    def __init__(self, restic: Restic, site: str, say: Callable[[str], None], *, anew: bool = False) -> None:
+        """With ``anew`` all files are read, also those that have not changed."""
         self._restic, self._settings, self._site, self._say = restic, restic.settings, site, say
         self._run = secrets.token_hex(8)
         self._saved: dict[str, object] = {}
+        self._anew, self._attempts = anew, 0
+        # Why it has taken longer than it could.
+        self.notes: list[str] = []
 
     def save(self, kind: str = COMPLETE, planned: str = "") -> str:
         """Return the backup's ID."""
@@ -46,6 +51,8 @@ class Saving:
                 if error.cause not in _OF_ONE_PART:
                     raise
                 failures.append(error)
+            finally:
+                self._forget_failed(part)
         paths = [str(settings.path("site")), *filter(os.path.exists, settings.generated)]
         for name, release in releases.items():
             home = settings.applications[name]
@@ -68,7 +75,21 @@ class Saving:
         return str(re.findall(r"snapshot (\w+) saved", said)[-1])
 
     def _backup(self, named: dict[str, object]) -> list[str]:
-        return ["backup", f"--host={self._site}", tags({"run": self._run, **named})]
+        self._attempts += 1
+        return ["backup", *["--force"] * self._anew, f"--host={self._site}", tags({"run": self._run, **named})]
+
+    def _forget_failed(self, part: str) -> None:
+        """What an attempt has left would pass for restic's latest. A repository that only appends keeps it."""
+        attempts, self._attempts, saved = self._attempts, 0, part in self._saved
+        if attempts > saved:
+            with suppress(BackupError):
+                made = [one.id for one in self._earlier(part) if one.tags["run"] == self._run]
+                if failed := made[:-1] if saved else made:
+                    self._restic.once("forget", "--quiet", *failed, limit=OPENS_S)
+
+    def _earlier(self, part: str) -> list[Snapshot]:
+        found = repository.catalogue(self._restic).snapshots
+        return [one for one in found if (one.site, one.tags.get("part")) == (self._site, part)]
 
     def _database(self, name: str, part: str) -> None:
         def attempt() -> None:
@@ -95,8 +116,7 @@ class Saving:
 
     def _share(self, mount: str, part: str) -> None:
         device = shares.device(mount)
-        excluded = [f"--exclude={one}" for one in self._settings.exclude]
-        said = self._restic.run(*self._backup({"part": part}), *excluded, mount, reader=shares.user_of(mount))
+        said = self._read(mount, part)
         if shares.device(mount) != device:
             raise BackupError(f"The share {mount} was mounted anew meanwhile.", "Back up again.", "share")
         self._saved[part] = int(re.findall(r"processed (\d+) files", said.output)[-1])
@@ -107,3 +127,28 @@ class Saving:
                 "Fix that, or exclude the file. Where root is squashed, the share's owner must be able to read all."
             )
             raise BackupError(text, remedy, "share")
+
+    def _read(self, mount: str, part: str) -> Said:
+        """A brick counts if it was healed before and after."""
+
+        def snapshot(through: list[str], *options: str, **named: str) -> Said:
+            excluded = [f"--exclude={one}" for one in self._settings.exclude]
+            return self._restic.run(*self._backup({"part": part, **named}), *excluded, *options, mount, through=through)
+
+        try:
+            if not (copy := brick.of(mount)):
+                user = shares.user_of(mount)
+                return snapshot(as_user(user) if user else [])
+            address, own = copy.name.partition(":")[0], [f"--exclude={one}" for one in copy.excluded]
+            said = snapshot(copy.in_place, *own, *self._parent(part, address), brick=address)
+            copy.check()
+        except brick.UnfitError as why:
+            self.notes.append(f"The {words(part)} was read through its mount, which is slow: {why}.")
+            self._say(f"Reading its mount, since {why}")
+            return snapshot([], *self._parent(part, None))
+        return said
+
+    def _parent(self, part: str, address: str | None) -> list[str]:
+        """restic knows an unchanged file by its inode, and each brick and the mount have their own."""
+        alike = [one for one in self._earlier(part) if one.tags.get("brick") == address and not self._anew]
+        return [f"--parent={one.id}" for one in alike[-1:]]

@@ -66,6 +66,21 @@ def _volume(info: Path) -> dict[str, Any]:
     }
 
 
+def copies(volume: str) -> tuple[list[str], str]:
+    """Return a volume's bricks, and this host's if it has all files as clients see them."""
+    folder = Path(WORKING_DIRECTORY)
+    info = folder / "vols" / volume / "info"
+    said, host = _pairs(info), _pairs(folder / "glusterd.info").get("UUID")
+    listed = _volume(info)["bricks"]
+    whole = said.get("replica_count") == str(len(listed)) and said.get("arbiter_count", "0") == "0"
+    for one in map(_pairs, info.parent.glob("bricks/*") if whole and "features.shard" not in said else ()):
+        name = f"{one.get('hostname')}:{one.get('path')}"
+        if one.get("uuid") == host and name in listed:
+            with suppress(OSError):
+                return listed, name if _brick(Path(one["path"]))["id"] == said["volume-id"] else ""
+    return listed, ""
+
+
 def bricks(root: Path) -> dict[str, dict[str, Any]]:
     """Return the folders that are or were bricks, by their paths."""
     return {str(folder): _brick(folder) for folder in root.glob(f"{PREFIX}*") if folder.is_dir()}

@@ -13,7 +13,7 @@ __backup_steps:
     - file: {path: "{{ __backup_programs }}", state: directory}
       purge: "**"
     - file: {path: "{{ __backup_shared }}/{item}", state: directory}
-      each: [_backup, _galera]
+      each: [_backup, _galera, _glusterfs]
     - copy: {src: "{{ role_path }}/../../plugins/module_utils/{item}", dest: "{{ __backup_shared }}/{item}"}
       each: "{{ __backup_modules }}"
     - template: {src: ha-web-backup.j2, dest: "{{ __backup_command }}", mode: "0755"}
@@ -43,6 +43,7 @@ __backup_shared: "{{ __backup_programs }}/ansible_collections/lvs/ha_web/plugins
 # Of the collection, under their full names.
 __backup_modules:
   - _atomic_write.py
+  - _command.py
   - _users.py
   - _galera/dump.py
   - _galera/definitions.py
@@ -52,10 +53,14 @@ __backup_modules:
   - _galera/overwritten.py
   - _galera/schema.py
   - _galera/sql.py
+  - _glusterfs/health.py
+  - _glusterfs/layout.py
+  - _glusterfs/state.py
+  - _backup/brick.py
   - _backup/catalogue.py
+  - _backup/damage.py
   - _backup/database.py
   - _backup/database_proof.py
-  - _backup/files.py
   - _backup/jobs.py
   - _backup/model.py
   - _backup/patterns.py
@@ -67,6 +72,7 @@ __backup_modules:
   - _backup/scratch.py
   - _backup/scratch_server.py
   - _backup/shares.py
+  - _backup/staging.py
   - _backup/status.py
 
 # The cluster's web servers that are still in this run, and the one that acts for all.

@@ -13,8 +13,9 @@ from dataclasses import asdict, replace
 from pathlib import Path
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.module_utils._backup import repository, save, scratch_server
+from ansible_collections.lvs.ha_web.plugins.module_utils._backup import jobs, repository, restore, save, scratch_server
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.model import Settings
+from ansible_collections.lvs.ha_web.plugins.module_utils._backup.plan import Request, plan
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.restic import opened
 from unit.support.restic_key import make_cheap
 
@@ -74,6 +75,14 @@ class Server:
         (self.home / "current").symlink_to(f"releases/{name}")
         (self.home / "secret").write_text(f"{secret}\n")
         self.change(applications={"shop": str(self.home)})
+
+    def back_up(self) -> str:
+        return jobs.back_up(self.settings, print)
+
+    def restore(self, **request) -> str:
+        """A folder."""
+        with opened(self.settings, locks=False) as restic:
+            return restore.folder(restic, plan(restic, repository.catalogue(restic), Request(**request)).folders[0])[1]
 
     def catalogue(self):
         with opened(self.settings) as restic:

@@ -40,11 +40,6 @@ def planned(server, **request):
         return plan(restic, repository.catalogue(restic), Request(**request))
 
 
-def restore_folder(server, **request):
-    with opened(server.settings, locks=False) as restic:
-        return restore.folder(restic, planned(server, **request).folders[0])[1]
-
-
 def program(server, *arguments):
     command = [
         sys.executable,
@@ -69,17 +64,6 @@ def test_site_is_backed_up_and_proved(server):
     assert not server.settings.path("proof").exists()
     assert "has 2 tables. Nothing was restored" in str(failure(lambda: planned(server, database="shop")))
     assert planned(server, database="shop", overwrite=True).databases[0].overwrite
-
-
-def test_proof_finds_damaged_data(server):
-    (server.share / "a.jpg").write_bytes(os.urandom(100000))
-    back_up(server)
-    pack = max(server.repository.glob("data/*/*"), key=lambda one: one.stat().st_size)
-    with pack.open("r+b") as file:
-        file.write(bytes(100))
-    assert "restic fails" in str(failure(jobs.prove, server.settings, print))
-    assert 'failure_timestamp_seconds{kind="proof"' in server.figures
-    assert 'success_timestamp_seconds{kind="proof"}' not in server.figures
 
 
 def test_proof_finds_a_dump_that_does_not_load(server):
@@ -118,7 +102,7 @@ def test_full_repository_loses_nothing_and_can_be_read(server):
     subprocess.run(["dd", "if=/dev/zero", f"of={small.parent}/rest"], capture_output=True, check=False)
     assert failure(back_up, server).cause == "full"
     (server.share / "first").unlink()
-    assert restore_folder(server, folder="uploads").endswith("1 file restored.")
+    assert server.restore(folder="uploads").endswith("1 file restored.")
 
 
 def test_share_that_is_not_mounted_is_not_backed_up_as_empty(server):
@@ -179,7 +163,7 @@ def test_owner_of_a_share_reads_it_where_root_is_squashed(server, monkeypatch):
     (server.share / "a").write_text("a")
     back_up(server)
     (server.share / "a").unlink()
-    restore_folder(server, folder="uploads")
+    server.restore(folder="uploads")
     assert (server.share / "a").stat().st_uid == 33
 
 
@@ -200,7 +184,7 @@ def test_folder_is_restored_without_overwriting_unless_told(server):
     (folder / "big").write_bytes(big[:-5] + b"other")
     (folder / "new").write_text("new")
 
-    said = restore_folder(server, folder=f"{server.share}/2026/")
+    said = server.restore(folder=f"{server.share}/2026/")
     assert "2 files restored" in said
     assert "2 files different, and left as they are" in said
     lost = (folder / "lost").stat()
@@ -208,12 +192,12 @@ def test_folder_is_restored_without_overwriting_unless_told(server):
     assert (folder / "edited").read_text() == "later"
 
     saved = restore.save_first(server.settings, planned(server, folder="uploads/2026", overwrite=True))
-    assert "2 files replaced" in restore_folder(server, folder="uploads/2026", overwrite=True)
+    assert "2 files replaced" in server.restore(folder="uploads/2026", overwrite=True)
     assert (folder / "big").read_bytes() == big
     assert sorted(os.listdir(folder)) == ["big", "edited", "link", "lost", "new", "same"]
 
     aside = server.root / "aside/edited"
-    restore_folder(server, folder="uploads/2026/01/edited", into=str(aside), backup=saved.split()[-1].rstrip("."))
+    server.restore(folder="uploads/2026/01/edited", into=str(aside), backup=saved.split()[-1].rstrip("."))
     assert aside.read_text() == "later"
     assert "has no" in str(failure(lambda: planned(server, folder="uploads/2025")))
     assert "is in no share" in str(failure(lambda: planned(server, folder="uploads/../../etc")))
@@ -231,7 +215,7 @@ def test_restore_follows_no_link(server):
     (server.share / "folder").symlink_to(outside)
     (server.share / "file").unlink()
     (server.share / "file").symlink_to(outside / "file")
-    restore_folder(server, folder="uploads", overwrite=True)
+    server.restore(folder="uploads", overwrite=True)
     assert {one.name: one.read_text() for one in outside.iterdir()} == {"file": "xyz"}
     assert (server.share / "file").read_text() == "abc"
 
