@@ -14,10 +14,11 @@ HEAD = re.compile(
     rb"(?P<how>(?:\s|/\*M?!\d*|\*/|\b(?:LOW_PRIORITY|DELAYED|HIGH_PRIORITY|IGNORE|INTO)\b)+)"
     rb"""%s\s*(?P<columns>\((?:[^()`"]|`[^`]*`|"[^"]*")*\))?\s*\bVALUES?\b""" % QUALIFIED
 )
-_PLAIN = re.compile(rb"""\s*\([^'"`()/#]*(?:'[^']*'[^'"`()/#]*)*\)""")
+_ROW = rb"""\s*\([^'"`()/#]*(?:'[^']*'[^'"`()/#]*)*\)"""
+_PLAIN = re.compile(rb"%s(?:\s*,%s(?=,\s*\()){0,99}" % (_ROW, _ROW))
 # A pattern that fails on a longer row takes longer than the loop.
 _PLAIN_BYTES = 2**16
-_TOKEN = re.compile(rb"%s|%s|[(),]" % (QUOTED, COMMENT))
+_TOKEN = re.compile(rb"%s|%s|[(),]|[0-9A-Fa-f]{32,}" % (QUOTED, COMMENT))
 _ANOTHER = re.compile(rb"\s*,(?=(?:\s|/\*[^*]*\*/|(?:--\s|#)[^\n]*\n)*\()")
 _UPSERT = rb"\bON\s+DUPLICATE\s+KEY\s+UPDATE\b"
 # What ends a current row of a table with system versioning, before MariaDB 11.5 and since.
@@ -41,7 +42,7 @@ def plain(head: re.Match[bytes]) -> bytes:
 
 
 def following(mask: bytes, at: int, end: int) -> int:
-    """Return where the row after the one at ``at`` begins; 0 if there is none before ``end``."""
+    """Return where a row soon after the one at ``at`` begins; 0 if there is none before ``end``."""
     row = _PLAIN.match(mask, at, min(end, at + _PLAIN_BYTES))
     if not row:
         depth = 0
