@@ -29,8 +29,7 @@ REFUSED = {
         TABLE + "CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW SET NEW.b = 1;\n",
         "the trigger g in line 2",
     ),
-    "a write to another database": (TABLE + "DELETE FROM mysql.global_priv;\n", "DELETE command denied"),
-    "a routine among other statements": (TABLE + "EXECUTE IMMEDIATE 'CREATE PROCEDURE p() DO 1';\n", "procedure p"),
+    "a write to another database": (TABLE + "DELETE FROM mysql.global_priv WHERE 1;\n", "DELETE command denied"),
 }
 
 

@@ -74,7 +74,7 @@ class Console:
     def page(self, wide: bool) -> str:
         """``wide`` is whether the file is UTF-16, which no program that dumps writes by itself."""
         found = {page: tuple(_undone(one, page) for one in self._sample) for page in self._pages}
-        found = {page: texts for page, texts in found.items() if any(map(_no_word, self._sample, texts))}
+        found = {page: texts for page, texts in found.items() if any(map(_is_garbled, self._sample, texts))}
         if len(set(found.values())) == 1:
             return next(iter(found))
         if found or (wide and any(map(self._mostly, (*_CONSOLES, *_OTHER_PAGES)))):
@@ -95,11 +95,12 @@ def _undone(text: bytes, page: str) -> str:
         return ""
 
 
-def _no_word(run: bytes, undone: str) -> bool:
-    """A short Russian or Czech word may happen to be UTF-8 in its code page."""
+def _is_garbled(run: bytes, undone: str) -> bool:
+    """By chance a short Russian or Czech word is UTF-8 in its code page, and so is the Ã© that databases hold."""
     text = run.decode()
     word = text.isalpha() and (text.islower() or text.istitle() or text.isupper())
-    return not word or any("\u2000" <= one <= "\u21ff" for one in undone)
+    drawn, punctuation = re.search("[\u2500-\u25ff]", text), re.search("[\u2000-\u21ff]", undone)
+    return bool(drawn or punctuation or (len(text) > 2 and not word)) and not _undone(run, "cp1252")
 
 
 def is_utf8(text: bytes) -> bool:

@@ -44,24 +44,25 @@ def _rows(file: _File, step: Rows) -> Iterator[bytes]:
     if step.several:
         yield b"START TRANSACTION;"
     if step.rewrite:
-        yield from _rewritten(b"".join([step.before, *file.read(step.start, step.end)]), step)
+        yield _rewritten(b"".join([step.before, *file.read(step.start, step.end)]), step)
     else:
         yield step.before
         yield from file.read(step.start, step.end)
     yield step.after + (b";COMMIT;" if step.several else b";")
 
 
-def _rewritten(text: bytes, step: Rows) -> Iterator[bytes]:
+def _rewritten(text: bytes, step: Rows) -> bytes:
     pieces, at = [], 0
-    statements = Splitter([text + b"\n;"], step.backslashes) if step.several else None
-    for offset, statement in [(one.offset, one.text) for one in statements if one.mask] if statements else [(0, text)]:
+    statements = [(0, text)]
+    if step.several:
+        statements = [(one.offset, one.text) for one in Splitter([text + b";"], step.backslashes) if one.mask]
+    for offset, statement in statements:
         if head := rows.HEAD.match(statement):
             rest = statement[head.end() :]
-            if step.row_end is not None:
-                rest = rows.current(rest, step.row_end)
+            rest = rest if step.row_end is None else rows.current(rest, step.row_end)
             pieces += [text[at:offset], rows.plain(head), rest]
             at = offset + len(statement)
-    yield b"".join(pieces)
+    return b"".join(pieces)
 
 
 class _File:

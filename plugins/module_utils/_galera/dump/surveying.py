@@ -30,7 +30,6 @@ _NEEDLESS = (
 _ACCOUNTS = rb"(?:GRANT|REVOKE|(?:CREATE(?:\s+OR\s+REPLACE)?|ALTER|DROP)\s+(?:USER|ROLE)|SET\s+(?:PASSWORD|DEFAULT))\b"
 _CHANGES = rb"(?:INSERT|REPLACE|UPDATE|DELETE|DO|SELECT|ALTER\s+SEQUENCE)\b"
 _FORMS = "a dump in SQL, plain or as gz, bz2, xz, zst or zip"
-_NO_TABLE = f"The file creates no table. Name {_FORMS}."
 
 
 def survey(path: str, exact: bool = False) -> Summary:
@@ -63,11 +62,16 @@ class _Survey:
                     self._statement(piece, Code.of(piece.text, self._session.backslashes))
                     self._splitter.escape(self._session.backslashes)
         except Unended as error:
-            raise endings.unended(*error.args) if self._schema.tables else GaleraError(_NO_TABLE) from None
+            if self._schema.tables:
+                raise endings.unended(*error.args) from None
+            raise GaleraError(
+                f"The file creates no table before line {error}, and ends in the middle of what begins there."
+                f" Name the whole of {_FORMS}."
+            ) from None
         self._endings.check()
         summary = self._schema.summary()
         if not (summary.tables or (self._exact and summary.source)):
-            raise GaleraError(_NO_TABLE)
+            raise GaleraError(f"The file creates no table that stays. Name {_FORMS}.")
         counts = {name: self._counts[name] for name in summary.tables if name in self._counts}
         notes, page = self._notes.lines(), self._page or self._characters.page()
         return replace(summary, notes=notes, size=self._splitter.size, rows=counts, page=page)
