@@ -8,14 +8,14 @@ argument_specs:
     description:
       - Runs Prometheus' node exporter on every node, the nginx and Apache exporters on web servers, and readers of
         keepalived's state and the IPVS table on directors. Web servers with OPcache also publish its metrics.
-      - The metrics are meant for the hosts of the Graphic Monitor and the directors only, see the role
+      - The metrics are meant for the hosts of the monitor and the directors only, see the role
         P(lvs.ha_web.firewall#role).
       - With C(ha_web_monitor=false) in the inventory, the role removes the exporters.
     options:
       exporter_collectors:
         description:
           - The node exporter's collectors. C(filesystem), C(loadavg), C(netdev), C(textfile) and C(time) are always
-            enabled, and C(ipvs) on directors, because the Graphic Monitor needs them.
+            enabled, and C(ipvs) on directors, because the monitor needs them.
         type: list
         elements: str
         default:
@@ -34,7 +34,7 @@ argument_specs:
           - vmstat
       exporter_peer_secret:
         description:
-          - The secret that signs the Graphic Monitor's requests to clear the opcode cache. At least 32 hexadecimal
+          - The secret that signs the monitor's requests to clear the opcode cache. At least 32 hexadecimal
             digits, the same on all web servers. The role P(lvs.ha_web.monitor#role) sets it.
           - Without it, a web server only publishes metrics.
         type: str

@@ -3,7 +3,7 @@
 ---
 argument_specs:
   main:
-    short_description: The Graphic Monitor, a page that shows the whole cluster and manages it
+    short_description: The monitor, a page that shows the whole cluster and manages it
     version_added: 0.3.0
     description:
       - Serves a page over HTTPS on which logged-in users see the state of every node, drain servers and move VIPs.

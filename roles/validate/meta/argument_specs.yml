@@ -166,8 +166,7 @@ argument_specs:
         type: int
       ha_web_monitor:
         description:
-          - Whether there is the Graphic Monitor, a page in the browser that shows the whole cluster, and what tells it
-            figures on all nodes. C(true) by default. The same for all hosts.
+          - Whether there is the monitor, a page in the browser that shows the whole cluster, and its exporters on all nodes. C(true) by default. The same for all hosts.
           - Hosts of the group C(monitor) have the page; without that group the directors.
         version_added: 0.3.0
         type: bool
@@ -179,7 +178,7 @@ argument_specs:
         type: int
       ha_web_management_address:
         description:
-          - The address by which a host is managed, where it tells its figures and has the page. By default its
+          - The address by which a host is managed, where it serves its metrics and has the page. By default its
             O(ha_web_address).
         version_added: 0.3.0
         type: str
