@@ -166,7 +166,8 @@ argument_specs:
         type: int
       ha_web_monitor:
         description:
-          - Whether there is the monitor, a page in the browser that shows the whole cluster, and its exporters on all nodes. C(true) by default. The same for all hosts.
+          - Whether there is the monitor, a page in the browser that shows the whole cluster, and its exporters on
+            all nodes. C(true) by default. The same for all hosts.
           - Hosts of the group C(monitor) have the page; without that group the directors.
         version_added: 0.3.0
         type: bool
