@@ -32,6 +32,14 @@
       tags: [application, keepalived]
       when: ha_web_topology.applications | length > 0 or 'applications' in ha_web_traces.stdout_lines
 
+    - name: Close the sockets of PHP-FPM
+      ansible.builtin.include_role:
+        name: lvs.ha_web.php
+        tasks_from: close
+        apply: {tags: [php]}
+      tags: [php]
+      when: __php_config.own_users | default([]) | length > 0
+
     - name: Unmount shares that are no longer declared
       ansible.builtin.include_role:
         name: lvs.ha_web.nfs

@@ -35,6 +35,16 @@
       tags: [always]
       when: inventory_hostname in ha_web_topology.groups.all and 'uninstall' not in ansible_run_tags
 
+    - name: Check the applications' users
+      ansible.builtin.include_role:
+        name: lvs.ha_web.application
+        tasks_from: check_users
+        apply: {tags: &users [application, keepalived, php, apache, eaccelerator, nfs, glusterfs]}
+      vars:
+        __application_closes_later: true
+      tags: *users
+      when: ha_web_applications | default([], true) | length > 0 and inventory_hostname in ha_web_topology.groups.web
+
     - name: Check that missing releases can be deployed
       ansible.builtin.include_role:
         name: lvs.ha_web.application

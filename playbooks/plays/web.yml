@@ -10,7 +10,7 @@
       '__eaccelerator_page_done', default={}) | map(attribute='unread', default=[]) | flatten | unique }}"
     # A server that may be in the pool is drained for its reload, in reload.yml.
     __web_in_turn: "{{ 'nginx' in packages_installed | default({})
-      and ha_web_reload_in_turn | default(true) | bool }}"
+      and (ha_web_reload_in_turn | default(true) | bool or __application_with_new_users is defined) }}"
     __application_closes_later: true
     # Until the directors have changed, nginx keeps the ports that they send to, and redirects to no others.
     __nginx_in_transition: true
@@ -33,6 +33,12 @@
         apply: {tags: [application, keepalived]}
       tags: [application, keepalived]
       when: __application_plans | default([]) | selectattr('moves') | length > 0
+
+    - name: Prepare the shares of applications whose user changes
+      ansible.builtin.include_role:
+        name: lvs.ha_web.application
+        tasks_from: begin_users
+      when: __application_with_new_users is defined
 
     - name: Renew the claim on the cluster
       ansible.builtin.import_tasks: ../tasks/renew_claim.yml
@@ -74,6 +80,12 @@
         apply: {tags: [application, keepalived]}
       tags: [application, keepalived]
       when: __application_plans | default([]) | selectattr('working') | length > 0
+
+    - name: Change the users of applications
+      ansible.builtin.include_role:
+        name: lvs.ha_web.application
+        tasks_from: change_users
+      when: __application_with_new_users is defined
 
     - name: Queue the server for a reload
       ansible.builtin.include_tasks:

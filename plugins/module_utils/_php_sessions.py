@@ -12,11 +12,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import nullcontext, suppress
 from typing import Any
 
-from ._users import User, acting_as
+from ._users import User, acting_as, owner_of
 
 Pool = Mapping[str, Any]
 # As many as the kernel follows.
 _LINKS = 40
+_PLAIN = os.O_NOFOLLOW | os.O_NONBLOCK
 
 
 def replaceable(pools: Sequence[Pool]) -> list[str]:
@@ -47,6 +48,36 @@ def of_other_users(pools: Sequence[Pool], reader: str = "") -> list[str]:
             if os.lstat(path).st_uid not in (uid, 0) and (reader or os.listdir(path)):
                 found.append(path)
     return found
+
+
+def copy(source: str, target: str, user: User) -> None:
+    """Copy the sessions that ``target`` lacks or has in an older version, the newest first. Each side as its owner."""
+    try:
+        with acting_as(user):
+            former = owner_of(os.lstat(source))
+    except FileNotFoundError:
+        return
+    times = {}
+    with acting_as(former), os.scandir(source) as listed:
+        for one in listed:
+            with suppress(FileNotFoundError):
+                if one.name.startswith("sess_") and one.is_file(follow_symlinks=False):
+                    times[one.name] = one.stat(follow_symlinks=False).st_mtime_ns
+    for name in sorted(times, key=times.__getitem__, reverse=True):
+        with suppress(FileNotFoundError):
+            with acting_as(former), open(os.open(f"{source}/{name}", os.O_RDONLY | _PLAIN), "rb") as file:
+                content = file.read()
+            with acting_as(user):
+                _store(f"{target}/{name}", content, times[name])
+
+
+def _store(path: str, content: bytes, time: int) -> None:
+    with open(os.open(path, os.O_WRONLY | os.O_CREAT | _PLAIN, 0o600), "wb") as file:
+        found = os.fstat(file.fileno())
+        if not found.st_size or found.st_mtime_ns < time:
+            file.write(content)
+            file.truncate()
+            os.utime(file.fileno(), ns=(time, time))
 
 
 def _way(target: str) -> Iterator[tuple[str, os.stat_result]]:

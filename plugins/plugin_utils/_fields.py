@@ -336,3 +336,9 @@ def escaped(text: str) -> str:
     """A string in double quotes, as the configurations of Apache, nginx and PHP-FPM have it."""
     inner = text.replace("\\", "\\\\").replace('"', '\\"')
     return f'"{inner}"'
+
+
+def named(value: Any, name: str) -> dict[str, Any]:
+    """Return the entry with this name; nothing where there is none, or no list."""
+    listed = value if isinstance(value, list) else []
+    return next((one for one in listed if isinstance(one, dict) and one.get("name") == name), {})

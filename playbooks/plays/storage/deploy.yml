@@ -4,6 +4,10 @@
 - name: Storage
   hosts: "{{ ['storage'] | select('in', groups) }}"
   gather_facts: false
+  # Their owners change later, together with the user of PHP.
+  vars: &handovers
+    __shares_changing_hands: "{{ ha_web_topology.groups.web | map('extract', hostvars)
+      | map(attribute='__application_handovers', default=[]) | flatten | map(attribute='name') }}"
   roles:
     - role: lvs.ha_web.nfs
       vars:
@@ -14,6 +18,7 @@
   hosts: "{{ ['replicated_storage'] | select('in', groups) }}"
   gather_facts: false
   any_errors_fatal: true
+  vars: *handovers
   roles:
     - role: lvs.ha_web.glusterfs
       vars:

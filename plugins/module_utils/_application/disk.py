@@ -10,7 +10,7 @@ import os
 import shutil
 import subprocess
 import tarfile
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
 from tempfile import TemporaryFile
@@ -79,3 +79,13 @@ def _is_same(members: tarfile.TarFile, member: tarfile.TarInfo, file: Path) -> b
             if not chunk:
                 return True
     return False
+
+
+def links_below(folder: str) -> Iterator[str]:
+    """None is followed, nor asked what it leads to: that may be storage that does not answer."""
+    with os.scandir(folder) as entries:
+        for one in entries:
+            if one.is_symlink():
+                yield one.path
+            elif one.is_dir():
+                yield from links_below(one.path)

@@ -8,17 +8,20 @@ import grp
 import json
 import os
 import pwd
+import re
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import asdict
 from pathlib import Path
 
 from .._atomic_write import replace
+from .._found.node import exists
+from .._owners import Owner
 from .._shares.mounts import is_mounted
-from .._users import User, acting_as
-from . import writable
-from .disk import run
-from .model import SHARED_FILES, Application, Move, ReleaseError
+from .._users import HTTPD_GID, HTTPD_GROUP, WEB_USER, User, acting_as
+from . import account, writable
+from .disk import links_below, run
+from .model import MARK, SHARED_FILES, Application, Move, ReleaseError, is_below
 
 
 class Folders:
@@ -38,26 +41,28 @@ class Folders:
         return User(uid, gid, os.getgrouplist(name, gid))
 
     def differences(self, release: str) -> list[str]:
-        """Return the local and writable folders that are missing, or are not its PHP's."""
-        owners = {path: writable.owner(top, path) for path, top in self._on_this_server(release).items()}
-        with suppress(ReleaseError):
-            return [path for path, owner in owners.items() if not owner or owner[:2] != self.user()[:2]]
-        return list(owners)
+        """Return the local and writable folders that are missing, are not its PHP's, or are open to others."""
+        tops = self._on_this_server(release)
+        try:
+            owners = self._owners(release)
+        except ReleaseError:
+            owners = dict.fromkeys(tops, Owner(-1, -1, 0))
+        return [path for path, top in tops.items() if not writable.is_of(top, path, owners[path])]
 
     def with_files(self, folders: Iterable[str]) -> list[str]:
         """Return those that have files, or of which nobody can tell."""
         return [folder for folder in folders if self._may_have_files(folder)]
 
     def create(self, release: str = "") -> None:
-        for path, top in self._on_this_server(release).items():
-            writable.create(top, path, self.user())
+        for path, owner in self._owners(release).items():
+            writable.create(self._on_this_server(release)[path], path, owner)
 
     def hand_over(self, release: str) -> list[str]:
         """Give local and writable folders to today's PHP; return those that were another's."""
         others = self.differences(release)
         self.create(release)
-        for path in others:
-            writable.hand_over(self._on_this_server(release)[path], path, self.user())
+        for path, owner in self._owners(release).items() if others else ():
+            writable.hand_over(self._on_this_server(release)[path], path, owner)
         return others
 
     def require(self, folders: Iterable[str]) -> None:
@@ -96,6 +101,7 @@ class Folders:
         for move in new:
             if not self._is_attached(move.new):
                 raise ReleaseError(f"the share {move.new} is not mounted. Fix its storage, and run this again.")
+            self._refuse_new_user(move)
             if writable.has_files(move.target, move.new):
                 raise ReleaseError(
                     f"{move.target} has files already, so those of {move.source} are not copied. The site serves as "
@@ -117,7 +123,7 @@ class Folders:
                     f"storage, or remove {self._record} to go on without them."
                 )
             self.create()
-            self.require([move.new])
+            self.require([move.new, *([move.old] if os.path.lexists(move.old) else [])])
             with acting_as(self.user()):
                 if os.path.isdir(move.source):
                     copied += writable.copy(move.source, move.target, update=True)
@@ -132,6 +138,48 @@ class Folders:
         application = self._application
         own = dict.fromkeys(application.writable, application.writable_root(release)) if release else {}
         return {**dict.fromkeys(application.local, application.local_root), **own}
+
+    def _owners(self, release: str) -> dict[str, Owner]:
+        """Apache is www-data. Of another user's folders it reads, by its group, those that a URL leads into."""
+        paths = self._on_this_server(release)
+        if not paths:
+            return {}
+        user, served = self.user(), {}
+        if self._application.user != WEB_USER:
+            # Until site has run with this release, Apache has only the group www-data.
+            gid = HTTPD_GID if exists("groups", HTTPD_GROUP) else grp.getgrnam(WEB_USER).gr_gid
+            served = dict.fromkeys(self._served(list(paths)), Owner(user.uid, gid, 0o2750))
+        return {path: served.get(path, Owner(user.uid, user.gid, 0o750)) for path in paths}
+
+    def _served(self, paths: Sequence[str]) -> list[str]:
+        """By their own place, an alias, or a link: a declared one, or one of any release."""
+        application = self._application
+        targets = [target for link, target in application.symlinks.items() if application.is_public(link)]
+        places = [os.path.normpath(alias) for alias in application.aliases]
+        for mark in Path(application.home).glob(f"releases/*/{MARK}"):
+            with suppress(FileNotFoundError, NotADirectoryError):
+                for link in links_below(str(mark.parent / application.public)):
+                    if os.path.relpath(link, mark.parent) not in application.paths:
+                        places.append(os.path.normpath(os.path.join(os.path.dirname(link), os.readlink(link))))
+        inside = re.compile(rf"{re.escape(application.home)}/(?:current|local|releases/[^/]+)/(.+)")
+        targets += [found[1] for found in map(inside.fullmatch, places) if found]
+        return [
+            path
+            for path in paths
+            if application.is_public(path) or any(is_below(one, path) or is_below(path, one) for one in targets)
+        ]
+
+    def _refuse_new_user(self, move: Move) -> None:
+        """The new user copies the files, and could not read them. A rename changes a user that is named after it."""
+        application = self._application
+        with suppress(OSError, KeyError):
+            found = os.stat(move.old)
+            own = application.uid or found.st_gid == HTTPD_GID or account.former(application)
+            if own and found.st_uid != (application.uid or pwd.getpwnam(application.user).pw_uid):
+                raise ReleaseError(
+                    f"the files of {move.source} cannot move while its user changes. Do one after the other: in this "
+                    f"run, leave it the user {pwd.getpwuid(found.st_uid).pw_name}."
+                )
 
     def _pending(self) -> list[Move]:
         """Without those that the inventory has given up since."""

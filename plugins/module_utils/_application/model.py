@@ -88,7 +88,13 @@ class Application:
     uncached: list[str] = field(default_factory=list)
     tasks: list[dict[str, Any]] = field(default_factory=list, repr=False)
     workers: list[dict[str, Any]] = field(default_factory=list, repr=False)
+    # The number of a user of its own; 0 where it has that of a pool.
+    uid: int = 0
     # Of its virtual host and its pool of PHP, and of the topology.
+    pool: str = ""
+    # The one that it has without a user of its own.
+    usual_pool: str = ""
+    aliases: list[str] = field(default_factory=list)
     user: str = ""
     group: str = ""
     socket: str = ""
@@ -103,6 +109,10 @@ class Application:
     @property
     def document_root(self) -> str:
         return f"{self.current}/{self.public}".rstrip("/")
+
+    @property
+    def user_gate(self) -> str:
+        return f"{self.gate}.{self.uid}"
 
     @property
     def local_root(self) -> str:
@@ -151,6 +161,12 @@ class Application:
             if len(value) >= _SHORTEST_SECRET and (name in self.secrets or _SECRET_NAME.search(name)):
                 text = text.replace(value, "********")
         return text
+
+    def is_public(self, path: str) -> bool:
+        """Tell whether a path of a release is in the document root, and not private."""
+        url = f"/{path}"[len(f"/{self.public}".rstrip("/")) :]
+        inside = not self.public or is_below(path, self.public)
+        return inside and not any(is_below(url, one) for one in self.private)
 
     def state(self, release: str) -> str:
         return f"{self.folder(release)}.state"

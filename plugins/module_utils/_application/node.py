@@ -10,6 +10,7 @@ releases/NAME.overlay.json  what the inventory has put into it
 releases/NAME.state/        its writable folders, what the command each has seen, and the key of its cached pages
 local/                      what releases share on this server
 moves.json                  folders whose files are being copied to another place
+user.json                   the user that it serves with, and those whose files are being handed over
 secret                      what its secrets are derived from
 installed                   the command install has succeeded here
 maintenance.html, .serial   the page that visitors get in its place, and when that was last switched
@@ -32,7 +33,7 @@ from pathlib import Path
 from typing import Any
 
 from .._atomic_write import flush, replace
-from . import gate, live, maintenance, page_cache, php, secret
+from . import account, gate, live, maintenance, page_cache, php, secret
 from .commands import Commands
 from .disk import remove, run
 from .folders import Folders
@@ -43,6 +44,7 @@ Plan = Mapping[str, Any]
 _LATE_S = 30
 _OTHER_RUN = "another run is deploying this application. Let it finish, and try again in a minute."
 _EACH = "the result of each"
+_HOME = "the access to its releases"
 # The form of our names in the folder releases. A date fits it too: only the mark proves that a release is ours.
 _OURS = re.compile(r"[\w.-]+-[0-9a-f]{8}(\.json|\.overlay\.json|\.tar\.gz|\.state)?")
 
@@ -128,6 +130,8 @@ class Node:
         self._part.parent.mkdir(parents=True, exist_ok=True)
         gate.reopen(application.gate)
         replace(str(self._claim), plan["run"])
+        if not self.serving():
+            account.remember(application)
         secret.keep(application.home, new_secret)
         if application.secrets and not secret.read(application.home):
             raise ReleaseError("it has not received its secret. Run this again.")
@@ -202,15 +206,18 @@ class Node:
             self._next.unlink(missing_ok=True)
             self._tidy([self.serving(), *self._record(self.serving())["before"]], failed=plan["release"])
 
-    def settle(self) -> list[str]:
+    def settle(self, may_run: bool = True) -> list[str]:
         """When the daemons have their new configuration: take back what only the old one needed; return the paths."""
         if not self.serving():
             return []
         changed = ["files that have moved"] if self.folders.copy() else []
         changed += self.folders.hand_over(self.serving())
+        if account.home_differs(self._application):
+            account.guard_home(self._application)
+            changed.append(_HOME)
         overlay = Overlay(self._application, self.serving())
         former = overlay.links()
-        changed = self._refresh(changed + overlay.settle(), former)
+        changed = self._refresh(changed + overlay.settle(), former, may_run)
         for release in self._releases():
             # One that does not fit the inventory is refused when somebody goes back to it.
             with suppress(ReleaseError):
@@ -221,6 +228,9 @@ class Node:
     def close(self) -> list[str]:
         """When all servers have settled: copy what the others have written to old folders meanwhile, a last time."""
         changed = self.settle()
+        if self.serving() and not account.former(self._application):
+            account.remember(self._application)
+        account.resume(self._application)
         self.folders.end_moves()
         self._retired.unlink(missing_ok=True)
         self._restored.unlink(missing_ok=True)
@@ -291,6 +301,7 @@ class Node:
         overlay.refuse_foreign()
         due = {
             _EACH: self._commands.each_is_due(release),
+            _HOME: account.home_differs(self._application),
             "the page cache": page_cache.is_missing(self._application, release),
         }
         return [*overlay.differences(), *(name for name, is_due in due.items() if is_due)]
@@ -307,7 +318,8 @@ class Node:
             page_cache.clear(self._application, release)
         else:
             # Folders and files go to a new user of PHP with its reload: until then that user can run nothing.
-            self._refresh(written, former, may_run=not self.folders.differences(release) + overlay.differences())
+            waits = self.folders.differences(release) + overlay.differences() or account.former(self._application)
+            self._refresh(written, former, may_run=not waits)
 
     def _refresh(self, changed: list[str], former: Mapping[str, str], may_run: bool = True) -> list[str]:
         """Let no cache outlive a change of these paths of the live release, whose links were ``former``."""

@@ -11,6 +11,7 @@ from __future__ import annotations
 import grp
 import json
 import os
+import re
 import stat
 from collections.abc import Callable, Iterator
 from contextlib import suppress
@@ -18,12 +19,13 @@ from pathlib import Path
 from typing import Any
 
 from .._atomic_write import replace
-from .disk import exchange, not_shipped, remove, run
+from .disk import exchange, links_below, not_shipped, remove, run
 from .model import Application, ReleaseError, is_below
 
 # Fills what a link will lead to from what the link replaces, if anything: Seed(shipped, declared path).
 Seed = Callable[[Path, str], None]
-_FILE_MODE = 0o640
+_FILE_MODE, _SERVED_MODE = 0o640, 0o644
+_NEVER_SERVED = re.compile(r"(?i)(^|/)\.(?!htaccess$|well-known/)|\.(php|phar|phtml)$")
 
 
 class Overlay:
@@ -95,6 +97,7 @@ class Overlay:
         regrouped = self._of_other_group(wanted)
         for path in regrouped:
             os.chown(self._folder / path, -1, self._group(), follow_symlinks=False)
+            (self._folder / path).chmod(self._mode(wanted[path]))
         self._save([path for path in self._record["paths"] if path not in obsolete], self._application.public)
         return [*obsolete, *regrouped]
 
@@ -136,7 +139,7 @@ class Overlay:
             return False
         if declared in self._links:
             return place.is_symlink() and os.readlink(place) == self._links[declared]
-        return _is_private_file(place) and place.read_bytes() == self._application.files[declared].encode()
+        return _group_of(place) is not None and place.read_bytes() == self._application.files[declared].encode()
 
     def _has_declared_content(self, file: Path, declared: str) -> bool:
         content = self._application.files.get(declared)
@@ -145,7 +148,17 @@ class Overlay:
     def _of_other_group(self, wanted: dict[str, str]) -> list[str]:
         files = [real for real, declared in wanted.items() if declared in self._application.files]
         there = [real for real in files if real in self._record["paths"] and self._is_real(real)]
-        return [real for real in there if _group_of(self._folder / real) not in (None, self._group())]
+        found = {real: (self._folder / real).lstat() for real in there if _group_of(self._folder / real) is not None}
+        return [
+            real
+            for real, one in found.items()
+            if (one.st_gid, stat.S_IMODE(one.st_mode)) != (self._group(), self._mode(wanted[real]))
+        ]
+
+    def _mode(self, path: str) -> int:
+        """nginx and Apache are not in the group of an application's own user, and must read a robots.txt."""
+        served = self._application.uid and self._application.is_public(path) and not _NEVER_SERVED.search(path)
+        return _SERVED_MODE if served else _FILE_MODE
 
     def _group(self) -> int:
         with suppress(KeyError):
@@ -172,7 +185,7 @@ class Overlay:
             else:
                 # The PHP that runs must still read it: its group changes with its reload.
                 group = _group_of(place) if real == path else None
-                replace(str(new), self._application.files[declared], _FILE_MODE)
+                replace(str(new), self._application.files[declared], self._mode(declared))
                 os.chown(new, -1, self._group() if group is None else group)
         place.parent.mkdir(parents=True, exist_ok=True)
         exchange(stage / path, place)
@@ -196,7 +209,7 @@ class Overlay:
         """Release 0.4.0 kept no record. Its links have targets of their own; of its files the declared ones count."""
         application = self._application
         yield from (one for one in application.files if self._is_real(one) and _is_private_file(self._folder / one))
-        for link in _links_below(str(self._folder)):
+        for link in links_below(str(self._folder)):
             path, target = os.path.relpath(link, self._folder), os.readlink(link)
             usual = target == f"{application.local_root}/{path}" or target.endswith(f"/{application.share(path)}")
             if os.path.isabs(target) and (usual or path in application.links):
@@ -207,16 +220,6 @@ class Overlay:
         if record != self._record or not self._file.exists():
             replace(str(self._file), json.dumps(record))
             self._record = record
-
-
-def _links_below(folder: str) -> Iterator[str]:
-    """None is followed, nor asked what it leads to: that may be storage that does not answer."""
-    with os.scandir(folder) as entries:
-        for one in entries:
-            if one.is_symlink():
-                yield one.path
-            elif one.is_dir():
-                yield from _links_below(one.path)
 
 
 def _files_at(place: Path) -> Iterator[Path]:
@@ -232,12 +235,12 @@ def _overlap(one: str, other: str) -> bool:
     return is_below(one, other) or is_below(other, one)
 
 
-def _is_private_file(place: Path) -> bool:
+def _is_private_file(place: Path, mode: int = _FILE_MODE) -> bool:
     with suppress(FileNotFoundError, NotADirectoryError):
-        return place.lstat().st_mode == stat.S_IFREG | _FILE_MODE
+        return place.lstat().st_mode == stat.S_IFREG | mode
     return False
 
 
 def _group_of(place: Path) -> int | None:
     """Of a file as this class writes them."""
-    return place.lstat().st_gid if _is_private_file(place) else None
+    return place.lstat().st_gid if _is_private_file(place) or _is_private_file(place, _SERVED_MODE) else None

@@ -15,6 +15,8 @@ from .model import Application
 
 # All pools have one cache. This pool runs no script of an application, and its workers keep what a request has set.
 _HEALTH = "/run/php/ha-web.health.sock"
+# Its like for another user: only who can reach a script can have it forgotten.
+_OF_A_USER = "/run/php/ha-web.user.{}.sock"
 _PAGE_S = 120
 # For so long PHP remembers where a link has led: realpath_cache_ttl, counted in whole seconds.
 LINKS_REMEMBERED_S = 3
@@ -63,4 +65,9 @@ def forget(application: Application, paths: Sequence[str], real: Sequence[str] =
         os.chmod(script.name, 0o644)
         request = {"REQUEST_METHOD": "GET", "SCRIPT_FILENAME": script.name, "SCRIPT_NAME": "/"}
         allowed = {"PHP_ADMIN_VALUE": f'opcache.restrict_api="{script.name}"'}
-        ask(_HEALTH, {**request, **allowed, "PATHS": ":".join([*map(os.path.realpath, paths), *real])}, _PAGE_S)
+        own = _OF_A_USER.format(application.user)
+        ask(
+            own if os.path.exists(own) else _HEALTH,
+            {**request, **allowed, "PATHS": ":".join([*map(os.path.realpath, paths), *real])},
+            _PAGE_S,
+        )

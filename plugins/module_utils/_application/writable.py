@@ -12,8 +12,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path, PurePosixPath
 
+from .._owners import Owner, give
 from .._shares.mirror import OF_THE_SERVER
-from .._users import User, acting_as, owner_of
+from .._users import acting_as, owner_of
 from .model import ReleaseError
 
 _FOLDER = os.O_RDONLY | os.O_DIRECTORY | os.O_NOFOLLOW
@@ -40,41 +41,27 @@ def _opened(top: str, path: str, create: bool) -> Iterator[int]:
         os.close(handle)
 
 
-def owner(top: str, path: str) -> User | None:
-    """Return whose a folder below ``top`` is; None where it is not there."""
+def is_of(top: str, path: str, owner: Owner) -> bool:
+    """Tell whether a folder below ``top`` is there, is this owner's, and is closed to others."""
     with suppress(FileNotFoundError), _opened(top, path, create=False) as handle:
-        return owner_of(os.fstat(handle))
-    return None
+        found = os.fstat(handle)
+        return (found.st_uid, found.st_gid) == owner[:2] and not found.st_mode & stat.S_IRWXO
+    return False
 
 
-def create(top: str, path: str, user: User) -> None:
+def create(top: str, path: str, owner: Owner) -> None:
     """Make a folder below ``top`` for a user. One that another user has stays theirs until ``hand_over``."""
     os.makedirs(top, exist_ok=True)
     with _opened(top, path, create=True) as handle:
         if os.fstat(handle).st_uid == os.geteuid():
-            os.chown(handle, user.uid, user.gid)
+            give(handle, (), owner)
 
 
-def hand_over(top: str, path: str, user: User) -> None:
+def hand_over(top: str, path: str, owner: Owner) -> None:
     """Give a user a folder below ``top``, and all in it that belongs to its former owner."""
     with _opened(top, path, create=False) as handle:
-        former = os.fstat(handle).st_uid
-        for _path, folders, files, inner in os.fwalk(dir_fd=handle) if former != os.geteuid() else ():
-            for name in folders + files:
-                with suppress(FileNotFoundError):
-                    _give(inner, name, former, user)
-        os.chown(handle, user.uid, user.gid)
-
-
-def _give(folder: int, name: str, former: int, user: User) -> None:
-    """By a handle: PHP could put another file in its place between the look and the change."""
-    handle = os.open(name, os.O_PATH | os.O_NOFOLLOW, dir_fd=folder)
-    try:
         found = os.fstat(handle)
-        if found.st_uid == former and not stat.S_ISLNK(found.st_mode):
-            os.chown(f"/proc/self/fd/{handle}", user.uid, user.gid)
-    finally:
-        os.close(handle)
+        give(handle, {found.st_uid} - {0} if (found.st_uid, found.st_gid) != owner[:2] else (), owner)
 
 
 def has_files(folder: str, root: str = "") -> bool:

@@ -16,7 +16,7 @@ from ...module_utils._application.model import Application
 from ...module_utils._htaccess.dumps import DUMPS
 from ...module_utils._htaccess.rewrites import GUARDS_ALL, GUARDS_SOME
 from ...module_utils._problems import Problem, report
-from .._application import derived
+from .._application import derived, users
 from .._fields import whole
 from .._inventory import plain
 from .._role import Role
@@ -70,7 +70,7 @@ def _read(role: Role) -> tuple[dict[str, Any], list[VirtualHost], list[Problem]]
         **role,
         "virtual_hosts": derived.virtual_hosts(role["virtual_hosts"], role.applications),
         "request_time": role.variable("ha_web_request_time"),
-        "pools": role.variable("php_pools"),
+        "pools": users.pools(role.variable("php_pools"), role["virtual_hosts"], role.applications),
         "shares": derived.written([one["path"] for one in role.node.get("mounts", [])], role.applications),
         "applications": [one.name for one in role.applications],
     }

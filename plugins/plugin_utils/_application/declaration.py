@@ -16,7 +16,7 @@ from .._apache.hosts import SERVER_NAME
 from .._fields import Entry, Problems, entries, is_acme, quote, quote_name
 from .._mariadb.accounts import usable
 from .._scheduler.declaration import tasks, workers
-from . import kinds, settings
+from . import kinds, settings, users
 
 VARIABLE = "ha_web_applications"
 KEYS = (
@@ -25,7 +25,7 @@ KEYS = (
     *("writable", "shared_files", "links", "each", "install", "administrator", "title", "url", "settings", "secrets"),
     *("private", "access", "htaccess", "extensions", "upload_size", "cache", "login_cookies", "uncached", "revalidate"),
     *("published", "vary_headers", "vary_cookies"),
-    *("tasks", "workers"),
+    *("user", "uid", "tasks", "workers"),
 )
 _INSIDE = re.compile(r"((?!\.{1,2}/)[A-Za-z0-9_.-]+/)+")
 _PATH = re.compile(r"/[A-Za-z0-9_./-]*")
@@ -42,7 +42,6 @@ _LINE = re.compile(r"[^\x00-\x1f]+")
 _LOGIN = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*")
 _EMAIL = re.compile(r"(?a)\w[\w.+'-]*@[\w-]+(\.[\w-]+)+")
 _LONGEST_NAME = 100
-_ON = ("true", "yes", "on", "1")
 _REF = re.compile(r"\w[\w./+@-]*")
 _GIT = re.compile(r"[a-z+]+://.+|[\w.-]+@[\w.-]+:.+|.+\.git/?")
 # In https://a:1/b@c/d the server is a or c. A guess could send a password to the wrong one.
@@ -79,6 +78,7 @@ def _application(name: str, entry: Entry) -> Application:
     once, back = _command(entry, "once"), _command(entry, "once_back")
     entry.values = {"hold": ["/"] if once or back else [], "warm": ["/"], **entry.values}
     database = _database(name, entry)
+    user, uid = users.read(name, entry)
     one = Application(
         name=name,
         home=f"{HOMES}/{name}",
@@ -99,6 +99,8 @@ def _application(name: str, entry: Entry) -> Application:
         keep=entry.integer("keep", (2, 100), Application.keep),
         sessions=entry.boolean("sessions", True),
         database=database,
+        user=user,
+        uid=uid,
         extensions=[*extensions, *(["mysql"] if database else [])],
         writable=_folders(entry, "writable"),
         shared_files=shared_files,
@@ -203,7 +205,7 @@ def _acme(entry: Entry) -> bool:
 def _cache(entry: Entry) -> str:
     if kinds.is_off(entry.get("cache")):
         return ""
-    if str(entry.get("cache")).strip().lower() in _ON:
+    if kinds.is_on(entry.get("cache")):
         return "1m"
     return entry.match("cache", _TIME, "true, false or a time", "Write true for a minute, or 30s, 10m, 1h.")
 
@@ -220,7 +222,7 @@ def _database(name: str, entry: Entry) -> str:
     word = str(value).strip()
     if kinds.is_off(word):
         return ""
-    wanted = name.replace(".", "_") if word.lower() in _ON else word
+    wanted = name.replace(".", "_") if kinds.is_on(word) else word
     return wanted if wanted and usable(entry, "its database", wanted, "Give the key database another name") else ""
 
 
@@ -275,6 +277,7 @@ def _apart(entry: Entry, one: Application, other: Application) -> None:
     if one.name and one.name == other.name:
         entry.problem("another application has the same name.", "Give each a name of its own.")
         return
+    users.apart(entry, one, other)
     if not one.server_names and not other.server_names:
         entry.problem(f'it answers to all names, and so does "{other.name}".', "Give one of them server_names.")
     for name in sorted({*map(str.lower, one.server_names)} & {*map(str.lower, other.server_names)}):

@@ -15,9 +15,10 @@ from typing import Any
 
 from ...module_utils._application.model import MARK, SHARED_FILES, Application, is_below
 from ...module_utils._users import WEB_USER
-from .._fields import Problems
+from .._fields import Problems, named
 from .._mariadb.accounts import derived_password
 from .._php.pools import SHARED_SESSIONS, SOCKET
+from . import users
 from .declaration import VARIABLE
 from .settings import DATABASE
 
@@ -52,6 +53,7 @@ def shares(
     sessions = any(one.sessions or value is None for one in applications)
     if has_storage and sessions and not named(value, _SESSIONS_SHARE["name"]):
         others = any(isinstance(pool, dict) and pool.get("user") not in (None, WEB_USER) for pool in pools)
+        others |= any(one.uid for one in applications)
         # Other users must get through to their own folders of sessions.
         mode = {"mode": "0751"} if others and any(one.sessions for one in applications) else {}
         wanted.insert(0, {**_SESSIONS_SHARE, **mode})
@@ -113,7 +115,7 @@ def virtual_hosts(value: Any, applications: Applications) -> Any:
         }
         for one in applications
     ]
-    return _merged(value, own, "site")
+    return users.virtual_hosts(_merged(value, own, "site"), applications)
 
 
 def stored(value: Sequence[str], applications: Applications) -> list[str]:
@@ -146,7 +148,8 @@ def session_store(mounts: Sequence[str], applications: Applications) -> str:
 def placed(one: Application, hosts: Any, pools: Any, mounts: Mapping[str, str]) -> Application:
     """Return it with who runs it, and where its shares are; ``mounts`` has these by their names."""
     host = named(hosts, one.name)
-    name = host.get("php_pool", "www")
+    usual = users.usual_pool(one, hosts)
+    name = one.user if one.uid else usual
     pool = named(pools, name)
     user = pool.get("user") or WEB_USER
     return replace(
@@ -154,6 +157,9 @@ def placed(one: Application, hosts: Any, pools: Any, mounts: Mapping[str, str]) 
         server_names=host.get("server_names") or one.server_names,
         front_controller=host.get("front_controller") or one.front_controller,
         indexes=host.get("directory_index") or ["index.php", "index.html"],
+        aliases=[str(folder) for folder in (host.get("aliases") or {}).values()],
+        pool=name or "",
+        usual_pool=usual or "",
         user=user,
         group=pool.get("group") or user,
         socket=host.get("php_socket") or pool.get("socket") or (SOCKET.format(name=name) if name else ""),
@@ -219,17 +225,15 @@ def _directives(one: Application) -> list[str]:
         "    Redirect 503",
         "</If>",
         *(waiting if one.hold else []),
+        "# To open this file makes a request wait while the application gets this user.",
+        f"SetEnvIfExpr \"%{{REQUEST_URI}} != '/health' && -e '{one.user_gate}'"
+        f" && -z file('{one.user_gate}')\" HA_WEB_GATE",
         "# PHP is given the release itself: it would remember where the link has led, and mix two of them.",
         *(
             f'ProxyFCGISetEnvIf "reqenv(\'{name}\') =~ m#^(.*?){re.escape(one.current)}(.*)#" {name} "$1{real}$2"'
             for name in ("SCRIPT_FILENAME", "DOCUMENT_ROOT")
         ),
     ]
-
-
-def named(value: Any, name: str) -> dict[str, Any]:
-    listed = value if isinstance(value, list) else []
-    return next((one for one in listed if isinstance(one, dict) and one.get("name") == name), {})
 
 
 def _merged(value: Any, own: Sequence[Mapping[str, Any]], usual: str) -> Any:

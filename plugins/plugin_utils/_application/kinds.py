@@ -34,6 +34,10 @@ def is_off(value: Any) -> bool:
     return str(value).strip().lower() in ("", "false", "no", "off", "0", "none")
 
 
+def is_on(value: Any) -> bool:
+    return str(value).strip().lower() in ("true", "yes", "on", "1")
+
+
 def names() -> list[str]:
     return ["php", *sorted(one.stem for one in KINDS.glob("*.yml"))]
 
@@ -56,7 +60,7 @@ def read(entry: Entry, keys: Collection[str]) -> dict[str, Any]:
         cause = getattr(error, "strerror", None) or error
         entry.problem(f"the kind {path} cannot be read: {cause}.", f"Correct that. Examples are in {KINDS}.")
         return {}
-    known = [*(key for key in keys if key not in ("name", "kind")), *OWN_KEYS]
+    known = [*(key for key in keys if key not in ("name", "kind", "user", "uid")), *OWN_KEYS]
     kind = Entry(entry.problems, f"{entry.item}, kind {written}", loaded, [*known, *SECTIONS])
     values = merged({}, kind.values)
     for name, key in SECTIONS.items():

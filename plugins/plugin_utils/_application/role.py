@@ -5,13 +5,15 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
-from ...module_utils._application.model import Application
+from ...module_utils._application.model import Application, is_below
 from .._inventory import plain
+from .._php.pools import SHARED_SESSIONS
 from .._role import Role
+from . import users
 from .derived import guarded, placed, session_store, with_database
 from .settings import URL
 
@@ -28,6 +30,7 @@ def configure(role: Role) -> dict[str, Any]:
     return {
         "errors": "",
         "databases": [one.database for one in wanted if one.database],
+        "shares": list(_shares(role, chosen)),
         "declared": [one.name for one in role.applications],
         "sessions": session_store([one["path"] for one in role.node.get("mounts", [])], role.applications),
         "chosen": json.dumps({one.name: asdict(replace(one, source="")) for one in chosen}),
@@ -44,9 +47,31 @@ def configure(role: Role) -> dict[str, Any]:
 def configured(role: Role, applications: Sequence[Application]) -> list[Application]:
     """Return them as this web server has them: with user, shares, address and database."""
     hosts, pools = role.variable("apache_virtual_hosts"), role.variable("php_pools")
+    pools = users.pools([] if pools is None else pools, hosts, role.applications)
     mounts = {share["name"]: share["mount"] for share in role.topology.get("shares", ())}
     urls = {name: str(one["url"]) for name, one in role.topology.get("applications", {}).items()}
     found = [placed(one, hosts, pools, mounts) for one in applications]
     found = [replace(x, url=urls[x.name]).filled({URL: urls[x.name]}) if x.name in urls else x for x in found]
     secret = role.variable("__mariadb_secrets", {}).get("secret")
     return [with_database(one, role.topology["database"]["vip"], secret) for one in found] if secret else found
+
+
+def _shares(role: Role, applications: Sequence[Application]) -> Iterator[dict[str, Any]]:
+    """Yield their shares, and where root can change them: on ``host``, or on a web server. Others' have no owner.
+
+    That of sessions is among them if its mode shuts out a user who may be about to go.
+    """
+    exports = {
+        one["name"]: {**one, "host": host, "path": one["directory"]}
+        for host, node in role.topology.get("nodes", {}).items()
+        for one in node.get("exports", ())
+    }
+    volumes = {one["share"]: one for one in role.topology.get("replicated_storage", {}).get("volumes", ())}
+    owners = {one.share(path): one.name for one in applications for path in one.shared}
+    for share in role.topology.get("shares", ()):
+        name = share["name"]
+        found = {"host": "", "path": share["mount"], **(exports.get(name) or volumes.get(name) or {})}
+        closed = is_below(SHARED_SESSIONS, share["mount"]) and not int(found.get("mode", "1"), 8) & 1
+        if name in owners or closed:
+            told = {key: str(found.get(key, "")) for key in ("host", "path", "owner", "group", "mode")}
+            yield {**told, "name": name, "application": owners.get(name, ""), "mounted": not found["host"]}

@@ -196,7 +196,7 @@ class Plan:
                 share["owner"] in one["owner"] and share["group"] in one["group"] and share["mode"] == one["mode"]
                 for one in found
             ):
-                yield {"volume": name, **{key: share[key] for key in ("owner", "group", "mode")}}
+                yield {"volume": name, **{key: share[key] for key in ("share", "owner", "group", "mode")}}
 
     def _problems(self) -> list[Problem]:
         """Each kind would be followed by those after it."""

@@ -30,7 +30,7 @@ POOL_KEYS = (
     *("pm", "max_children", "start_servers", "min_spare_servers", "max_spare_servers", "process_idle_timeout"),
     *("max_requests", "request_terminate_timeout", "slow_log_timeout", "access_log", "status_path"),
     *("chdir", "open_basedir", "env", "php_value", "php_admin_value", "settings"),
-    "eaccelerator_api",
+    *("eaccelerator_api", "sessions_of"),
 )
 SESSION_KEYS = {
     "files": ("store", "lifetime", "path"),
@@ -316,7 +316,8 @@ def _manager(entry: Entry) -> tuple[int, dict[str, str]]:
 
 def _php(entry: Entry, name: str, sessions: Sessions, path: str, terminate: int) -> dict[str, str]:
     """The environment and the settings of PHP. What the user writes wins over the sessions' settings."""
-    session = _session_settings(sessions, name, path, terminate)
+    prefix = entry.match("sessions_of", re.compile(r"[\w.-]+"), "the name of a pool", CORRECT, name)
+    session = _session_settings(sessions, prefix, path, terminate)
     values = {f"php_value[{key}]": escaped(value) for key, value in session.items()}
     for key, pattern in (("env", _VARIABLE), ("php_value", _SETTING), ("php_admin_value", _SETTING)):
         for setting, value in entry.mapping(key).items():

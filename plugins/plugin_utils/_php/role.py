@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 
 from ...module_utils._application.model import Application
 from ...module_utils._problems import Problem, report
-from .._application import derived
+from .._application import derived, users
 from .._fields import Problems, whole
 from .._inventory import plain
 from .._role import Role
@@ -31,12 +31,14 @@ def configure(role: Role, version: str = "", available: Sequence[str] = ()) -> d
     store = sessions.get("store", "files")
     packages = _packages(values["extensions"], version, store)
     problems += unknown_packages(packages, available, version)
+    problems += users.conflicts(role["pools"], role.variable("apache_virtual_hosts"), role.applications)
     return {
         "errors": _errors(filter(role.defines, OBSOLETE), problems),
         # msmtp is in every Debian.
         "packages": [*packages, "msmtp"] if role.defines("ha_web_mail_relay") else packages,
         "settings": values["settings"],
         "store": store,
+        "own_users": sorted({one.user for one in role.applications if one.uid}),
         "releases": {one.folder("").rstrip("/"): _release_settings(one) for one in role.applications},
         "uses_database": _uses_database(role),
         "slow_logs_on_glusterfs": [
@@ -78,6 +80,7 @@ def variables(role: Role) -> dict[str, Any]:
             **(patience if _uses_database(role) else {}),
             **values["settings"],
         }
+    values["pools"] = users.pools(values["pools"], role.variable("apache_virtual_hosts"), role.applications)
     extensions = derived.extensions(values["extensions"], role.applications)
     mounts_glusterfs = any(one["type"] == "glusterfs" for one in role.node.get("mounts", ()))
     return {**values, "extensions": extensions, "mounts_glusterfs": mounts_glusterfs}

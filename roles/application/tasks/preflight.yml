@@ -1,6 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
+- name: Check the applications' users, unless already done
+  ansible.builtin.include_tasks: check_users.yml
+  when: __application_users is not defined
+
 - name: Read the releases on all web servers
   ansible.builtin.import_tasks: inspect.yml
 

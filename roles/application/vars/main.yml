@@ -10,6 +10,12 @@ __application_leader: "{{ hostvars[__application_first] }}"
 __application_answers: "{{ __application_hosts | map('extract', hostvars, '__application_seen')
   + __application_leader['__application_others'].results | default([]) }}"
 
+# Applications whose user changes, and the shares of ours that change hands with them.
+__application_changing: "{{ __application_hosts | map('extract', hostvars, ['__application_users', 'changing'])
+  | flatten | unique }}"
+__application_handed: "{{ __application_config.shares | selectattr('owner')
+  | selectattr('application', 'in', __application_changing + ['']) }}"
+
 # Of one release.
 __application_is_new: "{{ __application_plan.former not in ('', __application_plan.release) }}"
 __application_switches: "{{ inventory_hostname in __application_plan.switching and not ansible_check_mode }}"

@@ -33,7 +33,8 @@
       mountpoint --quiet "$top"
       chown {{ item.owner }}:{{ item.group }} "$top"
       chmod 0{{ item.mode }} "$top"
-  loop: "{{ __glusterfs_plan.permissions if __glusterfs_leads else [] }}"
+  loop: "{{ __glusterfs_plan.permissions | rejectattr('share', 'in', __shares_changing_hands | default([]))
+    if __glusterfs_leads else [] }}"
   loop_control:
     label: "{{ item.volume }}"
   register: __glusterfs_permitted

@@ -19,7 +19,10 @@ __nfs_steps:
         owner: "{item[owner]}"
         group: "{item[group]}"
         mode: "{item[mode]}"
-      each: "{{ [{'owner': 'root', 'group': 'root', 'mode': '0755'}] | product(nfs_exports) | map('combine') }}"
+      each: "{{ [{'owner': 'root', 'group': 'root', 'mode': '0755'}] | product(nfs_exports) | map('combine')
+        | rejectattr('directory', 'in', __nfs_changing_hands) }}"
+    - file: {path: "{item}", state: directory, owner: null, group: null, mode: null}
+      each: "{{ __nfs_changing_hands }}"
     # By netlink, the mountd of nfs-utils 3.1 ignores rootdir, and no share can be mounted. Earlier ones have no such
     # setting, so it is worth no restart of its own.
     - copy: {content: "# Ansible managed\n[mountd]\nno-netlink=y\n", dest: /etc/nfs.conf.d/ha-web-mountd.conf}
@@ -112,6 +115,9 @@ __nfs_version3: [rpcbind.socket, rpcbind.service, rpc-statd.service, rpc-statd-n
 __nfs_masked: "{{ __nfs_version3 if nfs_only_version4 and not __nfs_speaks_version3 else [] }}"
 __nfs_speaks_version3: "{{ 'nfs' in __nfs_client.types or __nfs_host.version3 | default(false) }}"
 
+# site changes their owners later, together with the user of PHP.
+__nfs_changing_hands: "{{ nfs_exports | selectattr('name', 'in', __shares_changing_hands | default([]))
+  | map(attribute='directory') }}"
 __nfs_exports_file: /etc/exports.d/ha-web.exports
 # Clients that are no longer declared may still serve requests: site keeps them until they are drained.
 __nfs_leaving: "{{ __nfs_undeclared if __nfs_keeps_clients | default(false) else [] }}"

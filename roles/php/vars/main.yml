@@ -9,10 +9,20 @@ __php_steps:
       each: "{{ __php_config.identities | rejectattr('user', 'eq', __php_web_user) }}"
     - user: {name: "{item[user]}", uid: "{item[uid]}", group: "{item[group]}", force: false}
       each: "{{ __php_config.identities | rejectattr('user', 'eq', __php_web_user) }}"
+  # Debian gives it to www-data, who could put links in place of the pid file and the sockets that root creates.
+  sockets:
+    - file: "{{ {'path': '/run/php', 'state': 'directory', 'owner': 'root'} | combine(__php_sockets_now) }}"
   run:
-    # Debian gives it to www-data, who could put links in place of the pid file and the sockets that root creates.
-    - copy: {content: "d /run/php 0755 root root\n", dest: "/etc/tmpfiles.d/{{ __php_service_name }}.conf"}
-    - file: {path: /run/php, state: directory}
+    - copy:
+        content: "d /run/php {{ __php_sockets.mode }} root {{ __php_sockets.group }}\n"
+        dest: /etc/tmpfiles.d/{{ __php_service_name }}.conf
+    # Uploads that are moved out of it keep Apache's group.
+    - file: {path: "{{ __php_temporary }}", state: directory, mode: "0711"}
+      when: "{{ __php_has_own_users }}"
+    - file: {path: "{{ __php_temporary }}/{item}", state: directory, owner: "{item}", group: "60999", mode: "2700"}
+      each: "{{ __php_config.own_users }}"
+    - copy: {content: "e {{ __php_temporary }}/* - - - 10d\n", dest: /etc/tmpfiles.d/ha-web-php.conf}
+      present: "{{ __php_has_own_users }}"
     - file: {path: "{{ __php_config.pools[0].session_path | dirname }}", state: directory, mode: "0711"}
       when: "{{ __php_config.store == 'files' }}"
     - file:
@@ -51,7 +61,7 @@ __php_steps:
     # A reload starts the program anew, so it also loads new extensions.
     - systemd_service: {name: "{{ __php_service_name }}", state: started, enabled: true}
       watch: "{{ __php_directory }}"
-__php_role: {name: php, owns: [/var/log/ha-web-php-*.log*, /var/lib/php/ha-web-sessions]}
+__php_role: {name: php, owns: [/var/log/ha-web-php-*.log*, /var/lib/php/ha-web-sessions, "{{ __php_temporary }}"]}
 
 __php_version: "{{ php_version | string or __php_of_host.stdout }}"
 __php_command: /usr/bin/php{{ __php_version }}
@@ -60,6 +70,13 @@ __php_directory: /etc/php/{{ __php_version }}/fpm
 __php_service_name: php{{ __php_version }}-fpm
 __php_reopen: /usr/lib/php/php{{ __php_version }}-fpm-reopenlogs
 __php_web_user: www-data
+__php_temporary: /var/lib/php/ha-web-tmp
+__php_has_own_users: "{{ __php_config.own_users | length > 0 }}"
+# Who reaches a socket runs code as its pool, and reads all of the OPcache. 60999 is the group of nginx and Apache.
+__php_sockets: "{{ {'group': '60999', 'mode': '0750'} if __php_has_own_users else {'group': 'root', 'mode': '0755'} }}"
+# They may get that group only with their reload, so site closes the folder at its end.
+__php_sockets_now: "{{ dict(group=None, mode=None) if __php_has_own_users and __reload_later | default(false)
+  else __php_sockets }}"
 
 # For the other entry points. preflight.yml replaces it with a fact, so that a run computes it once.
 __php_config: "{{ lookup('lvs.ha_web.role', 'php', version=__php_version) }}"

@@ -4,18 +4,23 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from itertools import product
 from typing import Any
 
+from ....module_utils._application.model import Application
 from ....module_utils._glusterfs.layout import BRICK_PORTS, MANAGEMENT_PORT
+from ....module_utils._users import HTTPD_GID
 from ..._application import derived as applications
+from ..._fields import Problems, named
 from ..declared.declaration import Declaration
 from ..declared.inventory import Inventory, Reader, UnreadableError
 from ..derived.openings import Openings
 from ..model import Share, Topology, family
 from . import rules
-from .declared import REPLICATED, read_root, read_shares
+from .declared import REPLICATED, DeclaredShare, read_root, read_shares
 from .derived import exports, mounts, reached_at, replicas, volumes
 
 RULES = rules
@@ -33,6 +38,7 @@ def read(reader: Reader, declared: Declaration) -> None:
     shares = applications.shares(found, wanted, shares, bool(hosts), _pools(inventory, declared) if wanted else ())
     declared.share_root = root
     declared.shares = list(read_shares(found, shares, root, declared.groups, reader.hosts))
+    declared.shares = [_of_its_user(found, share, wanted, named(shares, share.name)) for share in declared.shares]
     declared.clients += [client for share in declared.shares for client in share.clients]
     if hosts and any(inventory.has(host, "ha_web_applications") for host in declared.web):
         declared.sessions_declared = True
@@ -44,6 +50,19 @@ def read(reader: Reader, declared: Declaration) -> None:
                 "php_sessions: the store is shared, and no folder is. "
                 "Put a host into the group storage, or declare ha_web_shares."
             )
+
+
+def _of_its_user(
+    problems: Problems, share: DeclaredShare, wanted: Sequence[Application], given: Mapping[str, Any]
+) -> DeclaredShare:
+    """By numbers: storage hosts have no such accounts. New files inherit the group, by which Apache reads them."""
+    one = next((one for one in wanted if one.uid and share.name in map(one.share, one.shared)), None)
+    if not one or share.external:
+        return share
+    for key in ("owner", "group"):
+        if key in given:
+            problems.add(share.item, f'it has {key}, and belongs to the user of "{one.name}".', f"Remove {key}.")
+    return replace(share, owner=str(one.uid), group=str(HTTPD_GID), mode=f"2{share.mode[1:]}")
 
 
 def _pools(inventory: Inventory, declared: Declaration) -> list[Any]:

@@ -1,0 +1,116 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Serving applications get another user, on all servers at once: PHP opens no session file of another user.
+
+Only Apache's new configuration looks at the gate. So what the old one has begun ends as the former user, and all that
+waits goes on as the new one.
+"""
+
+from __future__ import annotations
+
+import grp
+import os
+import pwd
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+from .._owners import Owner
+from .._php_sessions import copy
+from .._shares.handover import Handover
+from .._shares.mounts import is_mounted
+from .._users import HTTPD_GID
+from . import account, daemons, gate
+from .model import Application, ReleaseError
+from .node import Node
+
+Share = Mapping[str, Any]
+JOURNALS = "/var/lib/ha-web"
+# For so long a client of GlusterFS remembers whose a file was.
+_REMEMBERED_S = 1.5
+
+
+class NewUsers:
+    """The steps on a web server, in their order. Each may raise ReleaseError or OSError."""
+
+    def __init__(self, applications: Sequence[Application]) -> None:
+        self._applications = applications
+        self._former = {one.name: account.former(one) for one in applications}
+        self._changing = [one for one in applications if self._former[one.name]]
+
+    def look(self, shares: Sequence[Share]) -> dict[str, Any]:
+        for one in self._applications:
+            if words := account.refusal(one):
+                raise ReleaseError(f"{one.name}: {words} Nothing was changed.")
+        for one in self._changing:
+            for share in (share for share in shares if share["application"] == one.name and not share["owner"]):
+                _require_given(one, share["path"])
+        return {
+            "changing": [one.name for one in self._changing],
+            "former": sorted({uid for one in self._changing for uid in self._former[one.name]["uids"]}),
+        }
+
+    def begin(self) -> None:
+        for one in self._changing:
+            account.begin(one)
+
+    def pause(self) -> None:
+        for one in self._changing:
+            account.pause(one)
+
+    def hold(self, units: Sequence[str]) -> None:
+        for one in self._changing:
+            gate.reopen(one.user_gate)
+            gate.close(one.user_gate)
+        php = [unit for unit in units if unit.startswith("php")]
+        for unit in (unit for unit in units if unit not in php):
+            daemons.reload(unit)
+        daemons.drain(self._former[one.name]["socket"] for one in self._changing)
+        for unit in php:
+            daemons.reload(unit, until_all_end=True)
+
+    def take(self, sessions: str) -> None:
+        for one in self._changing:
+            node, pool = Node(one), self._former[one.name]["pool"]
+            node.settle(may_run=False)
+            if sessions and pool and one.pool and pool != one.pool:
+                copy(f"{sessions}/{pool}", f"{sessions}/{one.pool}", node.folders.user())
+
+    def open(self) -> None:
+        for one in self._changing:
+            gate.open_later(_REMEMBERED_S, one.user_gate)
+
+    def end(self) -> None:
+        for one in self._changing:
+            account.remember(one)
+
+
+def hand_over(step: str, shares: Sequence[Share], former: Sequence[int]) -> None:
+    """Take a step of a handover. A share without an application holds sessions, and gets only its mode."""
+    for share in shares:
+        owner, group, path = share["owner"], share["group"], share["path"]
+        if share["mounted"] and not is_mounted(path):
+            raise ReleaseError(f"the share {path} is not mounted. Fix its storage, and run this again.")
+        try:
+            uid = int(owner) if owner.isdigit() else pwd.getpwnam(owner).pw_uid
+            gid = int(group) if group.isdigit() else grp.getgrnam(group).gr_gid
+        except KeyError:
+            raise ReleaseError(f"{path} is to belong to {owner}:{group}, unknown here. Write their numbers.") from None
+        declared = Owner(uid, gid, int(share["mode"], 8))
+        if share["application"]:
+            getattr(Handover(path, declared, former, Path(JOURNALS, f"lent-{share['name']}")), step)()
+        elif step == "settle":
+            os.chown(path, uid, gid)
+            os.chmod(path, declared.mode)
+
+
+def _require_given(application: Application, path: str) -> None:
+    """Root has no say on a server that is not ours."""
+    uid = application.uid or pwd.getpwnam(application.user).pw_uid
+    if is_mounted(path) and os.stat(path).st_uid != uid:
+        group, mode = (HTTPD_GID, "g+s") if application.uid else (application.group, "g-s")
+        raise ReleaseError(
+            f"{application.name}: its share {path} is on a server that is not ours. Nothing was changed. Turn its "
+            f"maintenance on. In the share's folder on that server, run: chown -R {uid}:{group} . && chmod o= . && "
+            f"find . -type d -exec chmod {mode} {{}} +  Then run this again."
+        )

@@ -1,0 +1,106 @@
+#!/usr/bin/python
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""One step by which serving applications get another user."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: application_user
+short_description: One step by which serving applications get another user
+version_added: 0.6.0
+author:
+  - The lvs.ha_web authors (@lvs)
+description:
+  - Internal to the role C(application); it may change in any release.
+options:
+  step:
+    description:
+      - On a web server, V(look) tells whose user changes, and V(begin) records that. V(pause) stops tasks and workers.
+        V(hold) has requests wait and reloads the daemons, V(take) gives the new user its sessions and the server's
+        folders, V(open) lets requests in, and V(end) records the new user.
+      - Where root may change a share, V(lend) gives away most files before requests wait, V(give) the rest while they
+        do, and V(settle) restores the modes.
+    type: str
+    choices: [look, begin, lend, pause, hold, give, take, open, settle, end]
+    required: true
+  applications: {description: As JSON from P(lvs.ha_web.role#lookup)., type: str, default: "{}"}
+  shares:
+    description: Of each C(name), C(application), C(path), C(owner), C(group) and C(mode).
+    type: list
+    elements: dict
+    default: []
+  former: {description: The numbers of the former users., type: list, elements: int, default: []}
+  units: {description: The daemons to reload., type: list, elements: str, default: []}
+  sessions: {description: The folder above those of the pools; empty to copy no sessions., type: str, default: ""}
+attributes:
+  check_mode:
+    description: Changes nothing.
+    support: full
+  diff_mode:
+    description: Shows none.
+    support: none
+extends_documentation_fragment:
+  - lvs.ha_web.platform.linux
+"""
+
+EXAMPLES = r"""
+- name: Find the applications whose user changes
+  lvs.ha_web.application_user:
+    step: look
+    applications: "{{ applications }}"
+"""
+
+RETURN = r"""
+changing: {description: The applications whose user changes., returned: by the step look, type: list, elements: str}
+former: {description: The numbers of their former users., returned: by the step look, type: list, elements: int}
+"""
+
+import json
+import os
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, ReleaseError
+from ansible_collections.lvs.ha_web.plugins.module_utils._application.new_user import NewUsers, hand_over
+
+STEPS = ["look", "begin", "lend", "pause", "hold", "give", "take", "open", "settle", "end"]
+
+
+def main() -> None:
+    module = AnsibleModule(
+        {
+            "step": {"type": "str", "choices": STEPS, "required": True},
+            "applications": {"type": "str", "default": "{}", "no_log": True},
+            "shares": {"type": "list", "elements": "dict", "default": []},
+            "former": {"type": "list", "elements": "int", "default": []},
+            "units": {"type": "list", "elements": "str", "default": []},
+            "sessions": {"type": "str", "default": ""},
+        },
+        supports_check_mode=True,
+    )
+    given, step = module.params, module.params["step"]
+    umask = os.umask(0o022)
+    try:
+        users = NewUsers([Application(**one) for one in json.loads(given["applications"]).values()])
+        if step == "look":
+            module.exit_json(**users.look(given["shares"]))
+        elif module.check_mode:
+            pass
+        elif step in ("lend", "give", "settle"):
+            hand_over(step, given["shares"], given["former"])
+        elif step == "hold":
+            users.hold(given["units"])
+        elif step == "take":
+            users.take(given["sessions"])
+        else:
+            getattr(users, step)()
+    except (ReleaseError, OSError) as error:
+        module.fail_json(msg=str(error))
+    finally:
+        os.umask(umask)
+    module.exit_json(changed=True)
+
+
+if __name__ == "__main__":
+    main()

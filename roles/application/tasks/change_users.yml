@@ -1,0 +1,43 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+- name: Change the applications' users on all servers at once
+  module_defaults:
+    lvs.ha_web.application_user:
+      applications: "{{ __application_config.chosen }}"
+  any_errors_fatal: true
+  vars:
+    php: "{{ lookup('lvs.ha_web.role', 'php') }}"
+  block:
+    - name: Pause tasks and workers
+      lvs.ha_web.application_user:
+        step: pause
+
+    - name: Hold requests, and reload the daemons
+      lvs.ha_web.application_user:
+        step: hold
+        units: "{{ __web_outdated | map('regex_replace', '[.]service$', '') | union(['apache2', __php_service_name]) }}"
+
+    - name: Give the shares to the new users
+      ansible.builtin.import_tasks: hand_over.yml
+      vars:
+        __application_step: give
+
+    - name: Give sessions, folders and files to the new users
+      lvs.ha_web.application_user:
+        step: take
+        sessions: "{{ php.identities[0].session_path | dirname
+          if php.store != 'shared' or inventory_hostname == __application_hosts[0] else '' }}"
+
+    - name: Let requests in
+      lvs.ha_web.application_user:
+        step: open
+
+    - name: Restore the modes of the shares' files, which may take long
+      ansible.builtin.import_tasks: hand_over.yml
+      vars:
+        __application_step: settle
+
+    - name: Record the new users
+      lvs.ha_web.application_user:
+        step: end

@@ -1,0 +1,31 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+- name: Find the applications whose user changes
+  lvs.ha_web.application_user:
+    step: look
+    applications: "{{ __application_config.chosen }}"
+    shares: "{{ __application_config.shares }}"
+  register: __application_users
+  any_errors_fatal: true
+
+- name: Check that the run can change users
+  when: __application_changing | length > 0
+  any_errors_fatal: true
+  block:
+    - name: Refuse to change users in a part of the cluster
+      lvs.ha_web.assert:
+        that: __application_closes_later | default(false) and whole and absent | length == 0
+        fail_msg: >-
+          The user of {{ __application_changing | join(', ') }} changes. Nothing was changed. Run lvs.ha_web.site
+          without tags and limit{{ ', when ' ~ absent | join(', ') ~ ' can be reached' if absent }}.
+      vars:
+        whole: "{{ ansible_run_tags | list == ['all'] and ansible_skip_tags | length == 0 }}"
+        absent: "{{ ha_web_topology.groups.web | union(__application_handed | map(attribute='host') | select)
+          | reject('in', ansible_play_hosts) if __application_closes_later | default(false) else [] }}"
+
+    # The roles of storage leave them to the former users.
+    - name: Note the shares that change hands
+      ansible.builtin.set_fact:
+        __application_handovers: "{{ __application_handed }}"
+        __application_with_new_users: "{{ __application_changing }}"
