@@ -81,10 +81,11 @@ def folder(restic: Restic, item: Item) -> tuple[bool, str]:
     device, user = (shares.device(mount), shares.user_of(mount)) if mount else (0, None)
     name, target = os.path.basename(item.path), PurePosixPath(item.target).relative_to(mount or "/")
     goes_into = os.path.isdir(item.target) and target.name != name
+    owners = shares.Owners(mount)
 
     def take(below: PurePosixPath, source: str, like: os.stat_result) -> None:
         is_single_file = not below.parts and not stat.S_ISDIR(like.st_mode)
-        writer.write(target / (name if is_single_file and goes_into else below), source, like)
+        writer.write(target / (name if is_single_file and goes_into else below), source, owners.update(source, like))
 
     with closing(Writer(mount or "/", item.overwrite, device, user)) as writer:
         staging.read(restic, item.snapshot, item.path, take)

@@ -1,0 +1,118 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""A share and sessions go to another user, as the kernel lets each of them see it."""
+
+from __future__ import annotations
+
+import os
+import stat
+import tempfile
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from ansible_collections.lvs.ha_web.plugins.module_utils._backup.shares import Owners
+from ansible_collections.lvs.ha_web.plugins.module_utils._owners import Owner
+from ansible_collections.lvs.ha_web.plugins.module_utils._php_sessions import copy
+from ansible_collections.lvs.ha_web.plugins.module_utils._shares.handover import Handover
+from ansible_collections.lvs.ha_web.plugins.module_utils._users import HTTPD_GID, User, acting_as
+
+pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="only root gives files away")
+OLD, NEW, APACHE, NEIGHBOUR = User(33, 33), User(61001, 61001), User(33, HTTPD_GID, [33]), User(61002, 61002)
+USUAL, OWN = Owner(33, 33, 0o750), Owner(NEW.uid, HTTPD_GID, 0o2750)
+MODES = {"month/public": 0o644, "month/upload": 0o640, "month/loose": 0o666, "private": 0o600}
+
+
+@pytest.fixture
+def top() -> Iterator[Path]:
+    with tempfile.TemporaryDirectory() as folder:
+        os.chmod(folder, 0o755)
+        share = Path(folder, "share")
+        share.mkdir(0o750)
+        os.chown(share, *OLD[:2])
+        with acting_as(OLD):
+            (share / "month").mkdir(0o750)
+            for name, mode in MODES.items():
+                (share / name).write_text(name)
+                (share / name).chmod(mode)
+        yield share
+
+
+def handover(top: Path, owner: Owner = OWN) -> Handover:
+    return Handover(str(top), owner, [OLD.uid, NEW.uid], top.with_name("journal"))
+
+
+def state(top: Path) -> dict[str, tuple[int, int, int]]:
+    found = {str(one.relative_to(top)): one.lstat() for one in [top, *top.rglob("*")]}
+    return {name: (one.st_uid, one.st_gid, stat.S_IMODE(one.st_mode)) for name, one in found.items()}
+
+
+def may(user: User, path: Path, mode: str = "r") -> bool:
+    try:
+        with acting_as(user), path.open(mode):
+            return True
+    except PermissionError:
+        return False
+
+
+def test_somebody_can_work_at_each_step_and_no_neighbour(top: Path) -> None:
+    for step, user in (("lend", OLD), ("lend", OLD), ("give", NEW), ("settle", NEW)):
+        getattr(handover(top), step)()
+        assert all(may(user, top / name, "a") for name in (*MODES, f"month/after-{step}"))
+        assert may(APACHE, top / "month/upload")
+        assert not may(NEIGHBOUR, top / "month/public")
+    assert not may(OLD, top / "month/public")
+    found = state(top)
+    assert {name: found[name][2] for name in MODES} == MODES
+    assert {one[:2] for one in found.values()} == {OWN[:2]}
+
+
+@pytest.mark.parametrize("steps", [["lend"], ["lend", "give"], ["lend", "give", "settle"]])
+def test_taken_back_after_any_step(top: Path, steps: list[str]) -> None:
+    before = state(top)
+    for step in steps:
+        getattr(handover(top), step)()
+    for step in ("lend", "give", "settle"):
+        getattr(handover(top, USUAL), step)()
+    assert state(top) == before
+
+
+def test_no_link_is_followed(top: Path) -> None:
+    other = top.with_name("other")
+    other.mkdir()
+    (other / "file").touch()
+    for path in (other, other / "file"):
+        os.chown(path, *OLD[:2])
+        with acting_as(OLD):
+            (top / f"to-{path.name}").symlink_to(path)
+    before = state(other)
+    for step in ("lend", "give", "settle"):
+        getattr(handover(top), step)()
+        assert state(other) == before
+
+
+def test_sessions_are_copied_and_newer_ones_stay(top: Path) -> None:
+    target = top.with_name("sessions")
+    target.mkdir(0o700)
+    os.chown(target, *NEW[:2])
+    with acting_as(OLD):
+        for name in ("sess_a", "sess_b"):
+            (top / name).write_text("old")
+            os.utime(top / name, (1000, 1000))
+        (top / "sess_link").symlink_to("private")
+    with acting_as(NEW):
+        (target / "sess_b").write_text("newer")
+    copy(str(top), str(target), NEW)
+    assert {one.name: one.read_text() for one in target.iterdir()} == {"sess_a": "old", "sess_b": "newer"}
+    assert (state(target)["sess_a"], (target / "sess_a").stat().st_mtime) == ((*NEW[:2], 0o600), 1000)
+
+
+@pytest.mark.parametrize(("saved", "today"), [(USUAL, OWN), (OWN, USUAL)])
+def test_a_restore_gives_files_to_the_user_of_today(top: Path, saved: Owner, today: Owner) -> None:
+    handover(top, today).give()
+    staged = top.with_name("staged")
+    staged.mkdir()
+    os.chown(staged, saved.uid, saved.gid)
+    staged.chmod(saved.mode)
+    found = Owners(str(top)).update(str(staged), staged.stat())
+    assert (found.st_uid, found.st_gid, stat.S_IMODE(found.st_mode)) == today
