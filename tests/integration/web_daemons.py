@@ -34,10 +34,10 @@ def make_certificate() -> None:
     subprocess.run(f"openssl req -x509 -newkey rsa:2048 {certificate}".split(), check=True, capture_output=True)
 
 
-def php_fpm(options: str = "") -> AbstractContextManager[None]:
+def php_fpm(options: str = "", file: str = "php-fpm.conf") -> AbstractContextManager[None]:
     Path("/run/php").mkdir(exist_ok=True)
     [fpm] = map(str, Path("/usr/sbin").glob("php-fpm?*"))
-    return _daemon(f"exec {fpm} -F -y {FILES}/php-fpm.conf {options}", "/run/php/ha-web-www.sock")
+    return _daemon(f"exec {fpm} -F -y {FILES}/{file} {options}", "/run/php/ha-web-www.sock")
 
 
 @contextmanager

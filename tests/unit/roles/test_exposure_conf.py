@@ -131,6 +131,15 @@ PROXIED = {
         {"name": name, "server_names": [f"{name}.test"], "tls": TLS, **keys} for name, keys in SECURED.items()
     ],
 }
+# A user by the key, one by hand, and the usual one.
+USERS = {
+    "ha_web_applications": [
+        application(name, local=["files", "logs"], writable=["cache"], private=["/cache", "/logs"], **keys)
+        for name, keys in {"shop": {"user": "shop", "uid": 2001}, "lara": {}, "usual": {}}.items()
+    ],
+    "php_pools": [{"name": "www", "max_children": 1}, {"name": "lara", "user": "lara", "max_children": 1}],
+    "apache_virtual_hosts": [{"name": "lara", "php_pool": "lara"}],
+}
 VERIFYING = {"name": "api", "server_names": ["api.test"], "tls": TLS, "raw": ["ssl_verify_client on;"]}
 
 
@@ -140,6 +149,7 @@ def made() -> dict[str, dict[str, str]]:
         "exposure": INVENTORY,
         "overriding": OVERRIDING,
         "proxied": PROXIED,
+        "users": USERS,
         "verifying": {"ha_web_topology": checked_over_tls("api.test"), "nginx_sites": [VERIFYING]},
     }
     command, asked = [sys.executable, "-m", "unit.support.web_server_files"], json.dumps(list(inventories.values()))
@@ -152,6 +162,7 @@ def made() -> dict[str, dict[str, str]]:
     [
         *product(["exposure", "overriding", "proxied"], ["apache2.conf", "nginx.conf"]),
         *product(["exposure", "overriding"], ["search.json"]),
+        *product(["users"], ["apache2.conf", "nginx.conf", "php-fpm.conf"]),
     ],
 )
 def test_file(made: dict[str, dict[str, str]], inventory: str, name: str) -> None:

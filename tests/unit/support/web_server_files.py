@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # ruff: noqa: E402
-"""From variables of an inventory to what the roles apache and nginx make of them, by the roles' own variables.
+"""From variables of an inventory to what the roles apache, php and nginx make of them, by the roles' own variables.
 
 As a program it reads the variables as JSON, and prints the files. Ansible's loader of collections needs a process of
 its own.
@@ -40,6 +40,9 @@ def files(variables: dict[str, Any]) -> dict[str, str]:
         return {"errors": made["errors"]}
     templates = {name: (REPO / f"roles/apache/templates/{name}.j2") for name in ("apache2.conf", "search.json")}
     return {
+        "php-fpm.conf": _templar("php", {**variables, "php_version": "8.2", "ha_web_topology": {}}).template(
+            trust_as_template((REPO / "roles/php/templates/php-fpm.conf.j2").read_text())
+        ),
         "nginx.conf": "\n".join(made["lines"]) + "\n",
         **{
             name: apache.template(trust_as_template(file.read_text()), escape_backslashes=False)
