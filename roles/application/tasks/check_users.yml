@@ -20,7 +20,8 @@
           The user of {{ __application_changing | join(', ') }} changes. Nothing was changed. Run lvs.ha_web.site
           without tags and limit{{ ', when ' ~ absent | join(', ') ~ ' can be reached' if absent }}.
       vars:
-        whole: "{{ ansible_run_tags | list == ['all'] and ansible_skip_tags | length == 0 }}"
+        whole: "{{ 'all' in ansible_run_tags and not ansible_skip_tags | intersect(needed) }}"
+        needed: [application, php, apache, nginx, eaccelerator, nfs, glusterfs, scheduler]
         absent: "{{ ha_web_topology.groups.web | union(__application_handed | map(attribute='host') | select)
           | reject('in', ansible_play_hosts) if __application_closes_later | default(false) else [] }}"
 
