@@ -11,6 +11,8 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._application.model impo
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._application import declaration, derived, users
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._fields import Problems
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._php.role import php_pools
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
+from unit.support.topology_inventories import report_of, short
 
 
 def read(*keys: dict[str, Any]) -> tuple[list[Application], str]:
@@ -66,3 +68,14 @@ def test_the_pool_keeps_the_settings_and_the_sessions_in_redis() -> None:
 def test_a_pool_of_that_name_with_another_user_is_refused() -> None:
     [problem] = users.conflicts([{"name": "shop", "user": "lara"}], [], read({"user": "shop"})[0])
     assert "php_pools says lara" in str(problem)
+
+
+def test_storage_knows_the_user_by_its_number() -> None:
+    shop = {"name": "shop", "source": "x", "user": True, "uid": 2001, "shared": ["up"]}
+    variables = {"storage": {"store1": "192.0.2.31"}, "ha_web_applications": [shop]}
+    exports = build(short(**variables)).nodes["store1"].exports
+    assert {one.name: (one.owner, one.group, one.mode) for one in exports} == {
+        "shared": ("www-data", "www-data", "0751"),
+        "shop-up": ("2001", "60999", "2750"),
+    }
+    assert "Remove owner." in report_of(short(**variables, ha_web_shares=[{"name": "shop-up", "owner": "ed"}]))
