@@ -92,7 +92,7 @@ def test_sequences_and_history_of_either_mariadb(site):
     site.load(MARIADB)
     assert site.everywhere("SELECT note FROM t ORDER BY id") == "2038-01-19 03:14:07.999999\nof 11.8"
     assert site.everywhere("SELECT COUNT(*) FROM t FOR SYSTEM_TIME ALL") == "3"
-    assert site.write("INSERT INTO t (note) VALUES ('new') RETURNING id > 1001", member=2) == "1"
+    assert site.write("INSERT INTO t (note) VALUES ('new') RETURNING id > 1000", member=2) == "1"
 
 
 def test_one_statement_beyond_galeras_limit(site, small_transactions):

@@ -78,7 +78,7 @@ class Session:
         """Return the statements that set variables of the dump's own."""
         own, scope = [], ""
         for one in assignments.split():
-            if names := one.match(rb"(?:NAMES|CHARSET|CHAR(?:ACTER)?\s+SET)\b\s*(\S+)(?:\s+COLLATE\s*(\S+))?"):
+            if names := one.match(rb"(?:NAMES|CHARSET|(?:CHAR|CHARACTER)\s+SET)\b\s*(\S+)(?:\s+COLLATE\s*(\S+))?"):
                 charset = None if names.word(1) == "DEFAULT" else names.name(1).lower()
                 self._assign(line, "character_set_client", charset)
                 self._assign(line, "collation_connection", names.name(2) or _COLLATIONS.get(charset or ""))

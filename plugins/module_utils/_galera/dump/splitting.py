@@ -30,7 +30,11 @@ _HARMLESS = (
 _BETWEEN = re.compile(
     rb"(?P<noise>/\*M?!999999\\-[^*]*\*/|Enter password:|\xef\xbb\xbf|\x1a|(?:%s|--[^\0- ])[^\n]*)"
     rb"|(?P<failed>%s)|(?P<line>--|#)|(?P<block>/\*(?!M?!))|(?i:DELIMITER)[ \t]+(?P<delimiter>\S+)[^\n]*"
-    % (b"|".join(_HARMLESS), _PROGRAM)
+    rb"|(?P<use>(?i:USE) +(?:[\w-]+|`[^`\n]+`)(?=[ \r]*\n))" % (b"|".join(_HARMLESS), _PROGRAM)
+)
+# Under another delimiter, a semicolon still ends all but these.
+_COMPOUND = re.compile(
+    rb"(?i)(?:/\*M?!\d*\s*)?CREATE\b(?!\s+(?:\w+\s+){0,2}(?:TABLE|SEQUENCE|DATABASE|SCHEMA|INDEX)\s)"
 )
 _SPECIAL = re.compile(rb"(?P<line>--[\0- ]|#)|(?P<block>/\*(?!M?!))|(?P<quote>['\"`])")
 
@@ -70,7 +74,7 @@ class Splitter:
             self._more()
 
     def _delimit(self, delimiter: bytes) -> None:
-        code = rb"""[^'"`/#%s-]*""" % re.escape(delimiter[:1])
+        code = rb"""[^'"`/#;%s-]*""" % re.escape(delimiter[:1])
         signs = [one for one in (rb"-(?=[^-])", rb"/(?=[^*])") if one[:1] != delimiter[:1]]
         self._run = re.compile(rb"%s(?:(?:%s)%s){0,2000}" % (code, b"|".join([QUOTED, *signs]), code))
         self._delimiter, self._adjacent = delimiter, False
@@ -134,6 +138,8 @@ class Splitter:
                 yield from self._statement()
             elif found["line"] or found["block"]:
                 yield self._take(self._until(b"\n", 0) if found["line"] else self._until(b"*/", 2), comment=True)
+            elif found["use"]:
+                yield self._take(len(found[0]))
             elif found["failed"]:
                 raise GaleraError(f"Line {self._line} is an error of the program that made the dump. Make it again.")
             else:
@@ -142,6 +148,7 @@ class Splitter:
 
     def _statement(self) -> Iterator[Piece]:
         length, long, continued, line = 0, _LONG, False, self._line
+        ends = (self._delimiter,) if _COMPOUND.match(self._text, self._at) else (self._delimiter, b";")
         while True:
             length = _end(self._run, self._mask, self._at + length) - self._at
             if length > long:
@@ -152,7 +159,7 @@ class Splitter:
                     length, continued = length - cut, True
                 long = max(_LONG, 2 * length)
             self._has(length + len(self._delimiter) + 3)
-            if self._mask.startswith(self._delimiter, self._at + length):
+            if self._mask.startswith(ends, self._at + length):
                 break
             if self._at + length >= len(self._text):
                 raise Unended(line)
@@ -163,7 +170,7 @@ class Splitter:
                 length += 1
         if length:
             yield self._take(length, continued=continued)
-        self._skip(len(self._delimiter))
+        self._skip(len(self._delimiter) if self._mask.startswith(self._delimiter, self._at) else 1)
         self._adjacent = bool(length) and self._delimiter == b";" and not continued
 
     def _cut(self, length: int, continued: bool) -> int:

@@ -28,6 +28,11 @@ _NEEDLESS = (
     rb"|PREPARE\s+S\s+FROM\s+@\w+BULK_LOAD|EXECUTE\s+S\s*\Z|DEALLOCATE)\b"
 )
 _ACCOUNTS = rb"(?:GRANT|REVOKE|(?:CREATE(?:\s+OR\s+REPLACE)?|ALTER|DROP)\s+(?:USER|ROLE)|SET\s+(?:PASSWORD|DEFAULT))\b"
+# The statement after it would be left out with it.
+_RUNS_ON = (
+    rb"(?:SET(?!\s+STATEMENT)|USE|DROP|(?:UN)?LOCK|START|COMMIT|SELECT|CREATE\s+(?:DATABASE|SCHEMA))\b"
+    rb".*\b(?:CREATE\s+TABLE|INSERT\s+INTO)\b"
+)
 _CHANGES = rb"(?:INSERT|REPLACE|UPDATE|DELETE|DO|SELECT|ALTER\s+SEQUENCE)\b"
 _FORMS = "a dump in SQL, plain or as gz, bz2, xz, zst or zip"
 
@@ -88,6 +93,8 @@ class _Survey:
         self._endings.see(piece.line, code.text)
         if not self._exact and not code.text.isascii() and (self._schema.tables or code.match(rb"CREATE\b")):
             self._characters.statement(piece, code, self._session.charset)
+        if code.match(_RUNS_ON):
+            raise GaleraError(f"The statement in line {piece.line} lacks its semicolon. Add it.")
         step = Statements(piece.line, self._session.statement(), [])
         if code.match(_ACCOUNTS):
             self._notes.once("users and grants are left out, since the inventory declares them", piece.line)
@@ -132,7 +139,11 @@ class _Survey:
             return GaleraError(
                 f"Line {line} is part of a routine or trigger that has no DELIMITER around it. Add that."
             )
-        word = code.match(rb"[A-Z]{2,20}\b")
+        if "\u00a0".encode() in code.mask:
+            return GaleraError(
+                f"Line {line} has no-break spaces, as text from a web page has. Replace them with blanks."
+            )
+        word = code.match(rb"(?:(?:CREATE|ALTER|DROP) )?[A-Z]{2,20}\b")
         what = f"begins with {word.word()}, which an import cannot run" if word else "is not SQL"
         if self._schema.tables:
             return GaleraError(f"Line {line} {what}. Delete it, or make the dump again.")

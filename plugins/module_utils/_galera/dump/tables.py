@@ -24,7 +24,7 @@ _KEY = (
 )
 _BINARY = (
     rb"(?:\w*BLOB|(?:VAR)?BINARY|LONG\s+VARBINARY|BIT|VECTOR|GEOM\w+|(?:MULTI)?(?:POINT|LINESTRING|POLYGON))\b"
-    rb"|.*\bCHAR(?:ACTER\s+)?SET\s+BINARY\b"
+    rb"|.*\b(?:CHARSET|CHARACTER\s+SET)\s+BINARY\b"
 )
 # What an empty table takes with the same result.
 _OPTION = rb"(?:AUTO_INCREMENT|COMMENT|ENGINE|ROW_FORMAT)\b"
@@ -69,7 +69,7 @@ class Table:
             return self._options(line, body).text
         before, inside, after = body.parentheses()
         after = self._options(line, after)
-        self._all_binary = bool(after.search(rb"\bCHAR(?:ACTER\s+)?SET\s*=?\s*BINARY\b"))
+        self._all_binary = bool(after.search(rb"\b(?:CHARSET|CHARACTER\s+SET)\s*=?\s*BINARY\b"))
         items = [new for one in inside.split() if (new := self._item(line, one))]
         items += self._counter_key()
         if after.search(rb"\bSYSTEM\s+VERSIONING\b") and not self._exact:

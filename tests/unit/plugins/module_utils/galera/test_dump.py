@@ -152,6 +152,15 @@ def test_the_database_is_known_by_any_sign(before: str) -> None:
     assert read(before.encode() + TABLE + b"CREATE VIEW v AS SELECT a FROM old.t;")[0].source == "old"
 
 
+def test_statements_end_where_the_client_and_the_server_end_them() -> None:
+    text = b"""USE old
+        DELIMITER $$
+        CREATE TABLE t (a int); INSERT INTO t VALUES (1); SET innodb_strict_mode = 1$$
+        DROP PROCEDURE IF EXISTS p; CREATE PROCEDURE p() BEGIN DO 1; END$$"""
+    assert statements(text) == ["CREATE TABLE t (a int)", "INSERT INTO t VALUES (1)"]
+    assert [one.statement("new", "") for one in read(text)[0].definitions] == [b"CREATE PROCEDURE p() BEGIN DO 1; END"]
+
+
 def test_keys_go_before_the_rows() -> None:
     assert statements(
         b"""START TRANSACTION; CREATE TABLE t (id int, up int); TRUNCATE TABLE t; INSERT INTO t VALUES (0, 0);
@@ -382,6 +391,8 @@ REFUSED = {
     "rows elsewhere": (b"CREATE TABLE t (a int) ENGINE=MRG_MyISAM UNION=(u);", "the engine MRG_MYISAM"),
     "a late change": (LARGE + b"ALTER TABLE t MODIFY a longtext;", "Line 3 alters t when it has its rows"),
     "no delimiter": (TABLE + b"CREATE PROCEDURE p() BEGIN DO 1;\nEND;", "Line 3 is part of a routine"),
+    "no semicolon": (TABLE + b"LOCK TABLES t WRITE\nINSERT INTO t VALUES (1);", "line 2 lacks its semicolon"),
+    "from a web page": ("CREATE\u00a0TABLE t (a int);".encode(), "no-break spaces"),
     "a file beside it": (TABLE + b"LOAD DATA LOCAL INFILE 'a' INTO TABLE t;", "Line 2 begins with LOAD"),
     "a hidden statement": (TABLE + b"EXECUTE IMMEDIATE 'SET innodb_strict_mode = 1';", "begins with EXECUTE"),
 }
