@@ -29,7 +29,7 @@ REFUSED = {
         TABLE + "CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW SET NEW.b = 1;\n",
         "the trigger g in line 2",
     ),
-    "a write to another database": (TABLE + "DELETE FROM mysql.global_priv WHERE 1;\n", "DELETE command denied"),
+    "a write to another database": (TABLE + "DELETE FROM mysql.global_priv;\n", "DELETE command denied"),
 }
 
 

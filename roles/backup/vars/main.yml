@@ -13,7 +13,7 @@ __backup_steps:
     - file: {path: "{{ __backup_programs }}", state: directory}
       purge: "**"
     - file: {path: "{{ __backup_shared }}/{item}", state: directory}
-      each: [_backup, _galera, _glusterfs]
+      each: [_backup, _galera, _galera/dump, _glusterfs]
     - copy: {src: "{{ role_path }}/../../plugins/module_utils/{item}", dest: "{{ __backup_shared }}/{item}"}
       each: "{{ __backup_modules }}"
     - template: {src: ha-web-backup.j2, dest: "{{ __backup_command }}", mode: "0755"}
@@ -45,7 +45,25 @@ __backup_modules:
   - _atomic_write.py
   - _command.py
   - _users.py
-  - _galera/dump.py
+  - _galera/dump/__init__.py
+  - _galera/dump/characters.py
+  - _galera/dump/code.py
+  - _galera/dump/definitions.py
+  - _galera/dump/dialect.py
+  - _galera/dump/encodings.py
+  - _galera/dump/endings.py
+  - _galera/dump/notes.py
+  - _galera/dump/packing.py
+  - _galera/dump/qualifiers.py
+  - _galera/dump/rows.py
+  - _galera/dump/schema.py
+  - _galera/dump/scripting.py
+  - _galera/dump/session.py
+  - _galera/dump/splitting.py
+  - _galera/dump/summary.py
+  - _galera/dump/surveying.py
+  - _galera/dump/tables.py
+  - _galera/dump/transactions.py
   - _galera/definitions.py
   - _galera/importer.py
   - _galera/layout.py

@@ -83,14 +83,15 @@ class Schema:
             rb"DROP\s+(?:TEMPORARY\s+)?(?P<kind>TABLE|SEQUENCE)S?\b\s*%s" % _EXISTS: self._drop,
             rb"DROP\s+%s\s*%s" % (KIND, _EXISTS): self._undefine,
             rb"RENAME\s+TABLES?\b": self._rename,
-            rb"(?:TRUNCATE(?:\s+TABLE)?|DELETE\s+FROM)\b\s*%s\s*\Z" % QUALIFIED: self._empty,
             _DATABASE: self._use,
         }
         for pattern, handler in handlers.items():
             if found := code.match(pattern):
                 handler(step, found)
                 return True
-        return False
+        # Some programs empty each table before its rows.
+        emptied = code.match(rb"(?:TRUNCATE(?:\s+TABLE)?|DELETE\s+FROM)\b\s*%s\s*\Z" % QUALIFIED)
+        return bool(emptied and emptied.name("name") in self.tables and not self._named(step, emptied).size)
 
     def touch(self, code: Code) -> None:
         """A statement of another kind may give rows to the tables that it names, and need them as they are."""
@@ -165,12 +166,6 @@ class Schema:
         del self.tables[table.name]
         table.quoted, table.changed = new["name"], True
         self.tables[table.name] = table
-
-    def _empty(self, step: Statements, found: Found) -> None:
-        if (table := self._named(step, found)).size:
-            step.texts.append(
-                b"%s %s" % (b"TRUNCATE" if found.word().startswith("T") else b"DELETE FROM", table.quoted)
-            )
 
     def _use(self, step: Statements, found: Found) -> None:
         self.within(found.name("name"))
