@@ -181,6 +181,22 @@ def test_backup_by_hand_clears_the_monitor(site: Site) -> None:
     site.run("audit")
 
 
+def test_brick_is_read_only_while_it_is_healed(site: Site) -> None:
+    run, volume, late = site.cluster.run, "ha-web-blog-wp-content-uploads", f"{UPLOADS}/late"
+    latest = "latest --tag=part=share/blog-wp-content-uploads"
+    assert "through its mount" not in run("host2", "ha-web-backup backup")
+    assert ".glusterfs" not in run("host2", f"ha-web-backup restic ls {latest}")
+    run("host1", f"gluster volume heal {volume} disable")
+    rule = "ip daddr 10.90.23.12 tcp dport 24100-24299 reject with tcp reset"
+    run("host1", f"nft 'add table ip cut; add chain ip cut out {{ type filter hook output priority 0; {rule}; }}'")
+    run("host1", f"echo late > {late}; nft delete table ip cut")
+    run("host2", f"test ! -e /srv/ha-web/bricks/{volume}/late")
+    assert "was read through its mount, which is slow: " in run("host2", "ha-web-backup backup")
+    assert run("host2", f"ha-web-backup restic dump {latest} {late}").strip() == "late"
+    run("host1", f"rm {late}; gluster volume reset {volume} cluster.self-heal-daemon")
+    wait_for("healing", lambda: "through its mount" not in run("host2", "ha-web-backup backup"), 300, every=5)
+
+
 def test_database_comes_back(site: Site) -> None:
     site.sql("DROP TABLE blog.wp_users")
     assert "has 12 tables. Nothing was restored" in site.refused("backups", restore_database="blog")

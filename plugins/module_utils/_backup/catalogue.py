@@ -180,7 +180,7 @@ class Catalogue:
         staying = [one for one in complete if one.id in kept] + complete[-1:] + [*_last_filled(complete).values()]
         staying += [one for one in backups if one.kind != COMPLETE and now - one.time < OTHERS_KEPT_DAYS * _DAY_S]
         ids = {one.id for backup in staying for one in (backup, *backup.parts.values())}
-        ids |= {one.id for one in self.of(site, PROOF)[-1:]}
+        ids |= {one.id for one in (*self.of(site, PROOF)[-1:], self.damage(site)) if one}
         # Another server may be at work on the rest of such a one.
         ended = {one.tags["run"] for one in backups}
         ids |= {x.id for x in self.snapshots if not x.kind and x.tags.get("run") not in ended and now - x.time < _DAY_S}

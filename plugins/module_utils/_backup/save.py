@@ -135,17 +135,17 @@ class Saving:
             excluded = [f"--exclude={one}" for one in self._settings.exclude]
             return self._restic.run(*self._backup({"part": part, **named}), *excluded, *options, mount, through=through)
 
+        reader = as_user(user) if (user := shares.user_of(mount)) else []
         try:
             if not (copy := brick.of(mount)):
-                user = shares.user_of(mount)
-                return snapshot(as_user(user) if user else [])
+                return snapshot(reader)
             address, own = copy.name.partition(":")[0], [f"--exclude={one}" for one in copy.excluded]
             said = snapshot(copy.in_place, *own, *self._parent(part, address), brick=address)
             copy.check()
         except brick.UnfitError as why:
             self.notes.append(f"The {words(part)} was read through its mount, which is slow: {why}.")
             self._say(f"Reading its mount, since {why}")
-            return snapshot([], *self._parent(part, None))
+            return snapshot(reader, *self._parent(part, None))
         return said
 
     def _parent(self, part: str, address: str | None) -> list[str]:

@@ -4,6 +4,9 @@
 
 from __future__ import annotations
 
+import os
+import uuid
+
 import pytest
 from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs import health, membership, state
 from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs.layout import peer_id
@@ -69,3 +72,31 @@ def test_newcomer_gets_peers_and_our_volumes(tmp_path):
 )
 def test_replaced_host_is_no_move(before, same):
     assert is_same_share(before, {"source": "a,b,c:/v", "servers": ["a", "b", "c"], "replicated": True}) == same
+
+
+@pytest.mark.parametrize(
+    ("changed", "has_all"),
+    [
+        ({}, True),
+        ({"arbiter_count": 1}, False),
+        ({"replica_count": 2}, False),
+        ({"features.shard": "on"}, False),
+        ({"volume-id": "of a later volume"}, False),
+        ({"brick-1": "0"}, False),
+    ],
+)
+def test_only_a_whole_brick_is_this_hosts_copy(tmp_path, monkeypatch, changed, has_all):
+    monkeypatch.setattr(state, "WORKING_DIRECTORY", str(tmp_path))
+    identity, folder = uuid.uuid4(), tmp_path / "vols/ha-web-a/bricks"
+    folder.mkdir(parents=True)
+    try:
+        os.setxattr(tmp_path, "trusted.glusterfs.volume-id", identity.bytes)
+    except OSError:
+        pytest.skip("it needs root")
+    (tmp_path / "glusterd.info").write_text("UUID=host1\n")
+    for number in range(3):
+        (folder / str(number)).write_text(f"uuid=host{number}\nhostname=10.0.0.{number}\npath={tmp_path}\n")
+    info = {"replica_count": 3, "volume-id": identity, **{f"brick-{x}": x for x in range(3)}, **changed}
+    (folder.parent / "info").write_text("".join(f"{key}={value}\n" for key, value in info.items()))
+    assert state.copies("ha-web-a")[1] == (f"10.0.0.1:{tmp_path}" if has_all else "")
+    assert state.copies("ha-web-other") == ([], "")

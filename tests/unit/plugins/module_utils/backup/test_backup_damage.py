@@ -7,7 +7,9 @@ from __future__ import annotations
 import os
 import re
 import shutil
+import threading
 from dataclasses import replace
+from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup import jobs, shares, status
@@ -101,3 +103,21 @@ def test_failed_attempt_leaves_no_snapshot(server, monkeypatch):
     with pytest.raises(BackupError, match="mounted anew"):
         server.back_up()
     assert server.restic("list", "snapshots") == before
+
+
+def test_missing_bucket_is_an_absent_repository(server):
+    class Empty(BaseHTTPRequestHandler):
+        def do_GET(self):
+            self.send_error(404)
+
+        do_HEAD = do_GET  # noqa: N815
+        error_message_format = "<Error><Code>NoSuchBucket</Code></Error>"
+
+    with HTTPServer(("127.0.0.1", 0), Empty) as s3:
+        threading.Thread(target=s3.serve_forever, daemon=True).start()
+        login = {"AWS_ACCESS_KEY_ID": "shop", "AWS_SECRET_ACCESS_KEY": "secret"}
+        server.change(repository=f"s3:http://127.0.0.1:{s3.server_port}/shop", environment=login)
+        with pytest.raises(BackupError) as caught:
+            jobs.refresh(server.settings)
+        s3.shutdown()
+    assert caught.value.cause == "absent"

@@ -17,7 +17,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._backup.model import Ba
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.restic import opened
 
 ODD = ("**", "*", "?", "[a-", "]", "\\", "!a", "^", "-", ".a", "..a", " a ", "a\nb", "$HOME", "a,b", "é", "😀", "\x01")
-NOT_UTF8 = ("caf\udce9", "caf\udce8", "\udcff")
+NOT_UTF8 = ("ol\udce9", "ol\udce8", "\udcff")
 OPENED, CLOSED = 0x20, 0x10
 
 

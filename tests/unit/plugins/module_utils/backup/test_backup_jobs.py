@@ -272,7 +272,7 @@ def test_command_that_is_stopped_says_so(server):
         print("LOCK TABLES shop.t WRITE; SELECT 1;", file=locking.stdin, flush=True)
         locking.stdout.readline()
         running = program(server, "backup")
-        wait_for("its lock", lambda: list(server.repository.glob("locks/" + "?" * 64)), 30, every=0.05)
+        wait_for("its dump", lambda: "Waiting for table" in server.sql("SHOW PROCESSLIST"), 30)
         running.send_signal(signal.SIGTERM)
         assert "It was stopped" in running.communicate()[0].splitlines()[-1]
     assert not server.catalogue().backups
