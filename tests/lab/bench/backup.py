@@ -62,7 +62,7 @@ def _write_files(count: int) -> None:
 @contextmanager
 def _s3_server(folder: Path) -> Iterator[int]:
     """Yield its process. It logs each request."""
-    (folder / "s3").mkdir()
+    (folder / "buckets").mkdir()
     options = [f"--addr=127.0.0.1:{_S3_PORT}", "--etag-hash=", "-vv"]
 
     def listens() -> bool:
@@ -70,7 +70,7 @@ def _s3_server(folder: Path) -> Iterator[int]:
             return True
         return False
 
-    with subprocess.Popen([RCLONE, "serve", "s3", *options, f"--log-file={folder}/s3.log", folder / "s3"]) as server:
+    with subprocess.Popen([RCLONE, "serve", "s3", *options, f"--log-file={folder}/s3.log", folder / "buckets"]) as server:
         try:
             wait_for("rclone serve s3", listens, 60)
             yield server.pid
@@ -84,13 +84,13 @@ class Run:
     def __init__(self, members: galera.Members, folder: Path, size: float, s3: int = 0) -> None:
         """``s3`` is the server's process."""
         self.members, self.folder, self.size, self.s3 = members, folder, size, s3
-        place = f"s3:http://127.0.0.1:{_S3_PORT}" if s3 else str(folder)
+        place = f"s3:http://127.0.0.1:{_S3_PORT}" if s3 else f"{folder}/buckets"
         self.settings = members.backup_settings(
             repository=f"{place}/ours", shares={"uploads": str(SHARE)}, environment=_S3_LOGIN
         )
         restic = {
             "RESTIC_REPOSITORY": f"{place}/bare",
-            "RESTIC_PASSWORD": "bare",
+            "RESTIC_PASSWORD": self.settings["password"],
             "RESTIC_CACHE_DIR": f"{folder}/cache",
         }
         self.environment = {**os.environ, **_S3_LOGIN, **restic}
@@ -109,8 +109,8 @@ class Run:
         restores = f"{fetches} --target=.; {load} -e 'DROP DATABASE shop; CREATE DATABASE shop'; {load} shop < shop.sql"
         one = f"{SHARE}/0/0/0.jpg"
 
-        self._bare("restic init -q")
-        self._backups("connect", create=True)
+        # With one key: restic makes each as hard to open as the machine is fast just then.
+        self._bare("restic init -q --repo=buckets/bare; cp -a buckets/bare buckets/ours")
         imports = partial(galera.module, "galera_import", path=f"{self.folder}/dump.sql", database="shop")
         yield self._step("import", imports, f"{load} shop < dump.sql", self._empty_database)
         self._empty_share()

@@ -61,9 +61,9 @@ def interpreter(name: str) -> Path:
 
 
 def packages(release: str) -> Path:
-    """Return a folder with pytest and Hypothesis, of the versions in use here, for a node's Python."""
+    """Return a folder with pytest, Hypothesis and cffi, of the versions in use here, for a node's Python."""
     python = _OF_RELEASE[release]
-    wanted = [f"{name}=={version(name)}" for name in ("pytest", "hypothesis")]
+    wanted = [f"{name}=={version(name)}" for name in ("pytest", "hypothesis", "cffi")]
 
     def build(part: Path) -> None:
         install(part, "--python-version", python, "--only-binary", ":all:", *wanted)
