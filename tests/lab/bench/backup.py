@@ -70,7 +70,9 @@ def _s3_server(folder: Path) -> Iterator[int]:
             return True
         return False
 
-    with subprocess.Popen([RCLONE, "serve", "s3", *options, f"--log-file={folder}/s3.log", folder / "buckets"]) as server:
+    with subprocess.Popen(
+        [RCLONE, "serve", "s3", *options, f"--log-file={folder}/s3.log", folder / "buckets"]
+    ) as server:
         try:
             wait_for("rclone serve s3", listens, 60)
             yield server.pid
