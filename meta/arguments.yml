@@ -28,7 +28,7 @@ deploy:
     application: &applications
       description: The applications. All by default.
       type: list
-      mistaken: [app, app_name, name]
+      mistaken: &application [app, app_name, name]
     back:
       description: Return to the release before.
       type: bool
@@ -51,8 +51,9 @@ maintenance:
   description: Has all web servers answer with a page and status 503. See L(Maintenance, applications.md#maintenance).
   options:
     application:
-      <<: *applications
       description: The applications. Required if there are several.
+      type: list
+      mistaken: *application
     state:
       description: V(on) begins the maintenance, V(off) ends it.
       type: bool
@@ -74,8 +75,9 @@ run:
     Runs a command in an application's live release. See L(Running a command, applications.md#running-a-command).
   options:
     application:
-      <<: *applications
       description: The application. Required if there are several.
+      type: list
+      mistaken: *application
     command:
       description: The command, for the shell. Quote it twice, as in C(-e "command='php --version'").
       mistaken: [cmd]
@@ -200,7 +202,7 @@ switchover:
 rehearse_failover:
   description: Breaks a host, measures what clients see, and repairs the host. See L(Failover rehearsal, rehearsal.md).
   options:
-    rehearse_confirm: &confirm
+    rehearse_confirm:
       description: Skip the question. Required without a terminal.
       type: bool
       default: false
@@ -328,8 +330,9 @@ database_rehearse:
   description: Breaks the database's writer, and measures what clients see. See L(Rehearsal, database.md#rehearsal).
   options:
     rehearse_confirm:
-      <<: *confirm
       description: Without it nothing is broken.
+      type: bool
+      default: false
     rehearse_kill:
       description: What to break.
       choices: [mariadb, network]
