@@ -3,7 +3,7 @@
 ---
 # A reload delays requests, and PHP compiles all scripts again.
 - name: Reload web servers one at a time
-  hosts: "{{ ['ha_web_to_reload'] | select('in', groups) }}"
+  hosts: "{{ [__web_queue | default('ha_web_to_reload')] | select('in', groups) }}"
   gather_facts: false
   serial: "{{ lookup('lvs.ha_web.argument', 'batch') }}"
   any_errors_fatal: true

@@ -35,6 +35,9 @@
 - name: Reload web servers
   ansible.builtin.import_playbook: reload.yml
   vars: *prepared
+- name: Change the users of applications
+  ansible.builtin.import_playbook: users.yml
+  vars: *prepared
 - name: Deploy directors
   ansible.builtin.import_playbook: directors.yml
   vars: *prepared

@@ -6,11 +6,13 @@
   gather_facts: false
   vars:
     __reload_later: true
+    # Apache's reload gives applications their new users, in users.yml.
     __web_outdated: "{{ q('ansible.builtin.vars', '__php_done', '__eaccelerator_done', '__apache_done', '__nginx_done',
-      '__eaccelerator_page_done', default={}) | map(attribute='unread', default=[]) | flatten | unique }}"
+      '__eaccelerator_page_done', default={}) | map(attribute='unread', default=[]) | flatten | unique
+      | reject('match', 'apache2' if 'ha_web_with_new_users' in group_names else '$') }}"
     # A server that may be in the pool is drained for its reload, in reload.yml.
     __web_in_turn: "{{ 'nginx' in packages_installed | default({})
-      and (ha_web_reload_in_turn | default(true) | bool or __application_with_new_users is defined) }}"
+      and (ha_web_reload_in_turn | default(true) | bool or 'ha_web_with_new_users' in group_names) }}"
     __application_closes_later: true
     # Until the directors have changed, nginx keeps the ports that they send to, and redirects to no others.
     __nginx_in_transition: true
@@ -38,7 +40,7 @@
       ansible.builtin.include_role:
         name: lvs.ha_web.application
         tasks_from: begin_users
-      when: __application_with_new_users is defined
+      when: "'ha_web_with_new_users' in group_names"
 
     - name: Renew the claim on the cluster
       ansible.builtin.import_tasks: ../tasks/renew_claim.yml
@@ -80,12 +82,6 @@
         apply: {tags: [application, keepalived]}
       tags: [application, keepalived]
       when: __application_plans | default([]) | selectattr('working') | length > 0
-
-    - name: Change the users of applications
-      ansible.builtin.include_role:
-        name: lvs.ha_web.application
-        tasks_from: change_users
-      when: __application_with_new_users is defined
 
     - name: Queue the server for a reload
       ansible.builtin.include_tasks:

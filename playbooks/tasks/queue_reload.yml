@@ -7,5 +7,5 @@
 
 - name: Add the server to the reload group
   ansible.builtin.group_by:
-    key: ha_web_to_reload
+    key: "{{ __web_queue | default('ha_web_to_reload') }}"
   changed_when: false

@@ -18,7 +18,7 @@ options:
   step:
     description:
       - On a web server, V(look) tells whose user changes, and V(begin) records that. V(pause) stops tasks and workers.
-        V(hold) has requests wait and reloads the daemons, V(take) gives the new user its sessions and the server's
+        V(hold) has requests wait and reloads Apache, V(take) gives the new user its sessions and the server's
         folders, V(open) lets requests in, and V(end) records the new user.
       - Where root may change a share, V(lend) gives away most files before requests wait, V(give) the rest while they
         do, and V(settle) restores the modes.
@@ -32,7 +32,6 @@ options:
     elements: dict
     default: []
   former: {description: The numbers of the former users., type: list, elements: int, default: []}
-  units: {description: The daemons to reload., type: list, elements: str, default: []}
   sessions: {description: The folder above those of the pools; empty to copy no sessions., type: str, default: ""}
 attributes:
   check_mode:
@@ -55,6 +54,7 @@ EXAMPLES = r"""
 RETURN = r"""
 changing: {description: The applications whose user changes., returned: by the step look, type: list, elements: str}
 former: {description: The numbers of their former users., returned: by the step look, type: list, elements: int}
+pools: {description: Of those of their own C(application) C(user) and C(uid)., returned: by the step look, type: list}
 """
 
 import json
@@ -74,7 +74,6 @@ def main() -> None:
             "applications": {"type": "str", "default": "{}", "no_log": True},
             "shares": {"type": "list", "elements": "dict", "default": []},
             "former": {"type": "list", "elements": "int", "default": []},
-            "units": {"type": "list", "elements": "str", "default": []},
             "sessions": {"type": "str", "default": ""},
         },
         supports_check_mode=True,
@@ -89,8 +88,6 @@ def main() -> None:
             pass
         elif step in ("lend", "give", "settle"):
             hand_over(step, given["shares"], given["former"])
-        elif step == "hold":
-            users.hold(given["units"])
         elif step == "take":
             users.take(given["sessions"])
         else:

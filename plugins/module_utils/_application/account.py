@@ -24,11 +24,15 @@ _NOBODY = 0xFFFFFFFF
 
 
 def former(application: Application) -> dict[str, Any]:
-    """Return with whom it serves, if a user of its own comes, changes or goes. Else nothing."""
+    """Return with whom it serves, if a user of its own comes, changes or goes. Else nothing.
+
+    ``uids`` are those who may own its files, and ``pools`` the users of its own that Apache may send to.
+    """
     was = _read(application)
     changes = "uids" in was or was["own"] != application.uid or (application.uid and was["user"] != application.user)
     if not (changes and live.release(application)):
         return {}
+    was = {"pools": {was["user"]: was["own"]} if was["own"] else {}, **was}
     with suppress(KeyError):
         return {"uids": [pwd.getpwnam(was["user"]).pw_uid], **was}
     return {"uids": [], **was}
@@ -37,13 +41,14 @@ def former(application: Application) -> dict[str, Any]:
 def begin(application: Application) -> None:
     """From now on files may be the new user's, also if the inventory takes the change back."""
     if was := former(application):
-        uids = {*was["uids"], *filter(None, [application.uid])}
-        replace(str(_file(application)), json.dumps({**was, "uids": sorted(uids)}))
+        new = {application.user: application.uid} if application.uid else {}
+        more = {"uids": sorted({*was["uids"], *new.values()}), "pools": {**was["pools"], **new}}
+        replace(str(_file(application)), json.dumps({**was, **more}))
 
 
 def remember(application: Application) -> None:
     """Note that it serves with the declared user."""
-    now = {"user": application.user, "own": application.uid, "pool": application.pool, "socket": application.socket}
+    now = {"user": application.user, "own": application.uid, "pool": application.pool}
     if not _file(application).exists() or _read(application) != now:
         replace(str(_file(application)), json.dumps(now))
 
@@ -109,4 +114,4 @@ def _read(application: Application) -> dict[str, Any]:
     with suppress(FileNotFoundError, NotADirectoryError):
         return dict(json.loads(_file(application).read_bytes()))
     # Up to 0.5.0 there was no record.
-    return {"user": WEB_USER, "own": 0, "pool": application.usual_pool, "socket": ""}
+    return {"user": WEB_USER, "own": 0, "pool": application.usual_pool}

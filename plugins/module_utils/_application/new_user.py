@@ -20,7 +20,7 @@ from .._php_sessions import copy
 from .._shares.handover import Handover
 from .._shares.mounts import is_mounted
 from .._users import HTTPD_GID
-from . import account, daemons, gate
+from . import account, apache, gate
 from .model import Application, ReleaseError
 from .node import Node
 
@@ -48,6 +48,11 @@ class NewUsers:
         return {
             "changing": [one.name for one in self._changing],
             "former": sorted({uid for one in self._changing for uid in self._former[one.name]["uids"]}),
+            "pools": [
+                {"application": one.name, "user": user, "uid": uid}
+                for one in self._changing
+                for user, uid in self._former[one.name]["pools"].items()
+            ],
         }
 
     def begin(self) -> None:
@@ -58,21 +63,16 @@ class NewUsers:
         for one in self._changing:
             account.pause(one)
 
-    def hold(self, units: Sequence[str]) -> None:
+    def hold(self) -> None:
         for one in self._changing:
             gate.reopen(one.user_gate)
             gate.close(one.user_gate)
-        php = [unit for unit in units if unit.startswith("php")]
-        for unit in (unit for unit in units if unit not in php):
-            daemons.reload(unit)
-        daemons.drain(self._former[one.name]["socket"] for one in self._changing)
-        for unit in php:
-            daemons.reload(unit, until_all_end=True)
+        apache.reload()
 
     def take(self, sessions: str) -> None:
         for one in self._changing:
             node, pool = Node(one), self._former[one.name]["pool"]
-            node.settle(may_run=False)
+            node.settle(hands_over=True)
             if sessions and pool and one.pool and pool != one.pool:
                 copy(f"{sessions}/{pool}", f"{sessions}/{one.pool}", node.folders.user())
 

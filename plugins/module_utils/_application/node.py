@@ -206,9 +206,12 @@ class Node:
             self._next.unlink(missing_ok=True)
             self._tidy([self.serving(), *self._record(self.serving())["before"]], failed=plan["release"])
 
-    def settle(self, may_run: bool = True) -> list[str]:
-        """When the daemons have their new configuration: take back what only the old one needed; return the paths."""
-        if not self.serving():
+    def settle(self, hands_over: bool = False) -> list[str]:
+        """When the daemons have their new configuration: take back what only the old one needed; return the paths.
+
+        While its user changes, that waits for the step that ``hands_over``.
+        """
+        if not self.serving() or (account.former(self._application) and not hands_over):
             return []
         changed = ["files that have moved"] if self.folders.copy() else []
         changed += self.folders.hand_over(self.serving())
@@ -217,7 +220,7 @@ class Node:
             changed.append(_HOME)
         overlay = Overlay(self._application, self.serving())
         former = overlay.links()
-        changed = self._refresh(changed + overlay.settle(), former, may_run)
+        changed = self._refresh(changed + overlay.settle(), former, may_run=not hands_over)
         for release in self._releases():
             # One that does not fit the inventory is refused when somebody goes back to it.
             with suppress(ReleaseError):

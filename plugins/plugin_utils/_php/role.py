@@ -7,7 +7,7 @@ from __future__ import annotations
 import stat
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -38,7 +38,7 @@ def configure(role: Role, version: str = "", available: Sequence[str] = ()) -> d
         "packages": [*packages, "msmtp"] if role.defines("ha_web_mail_relay") else packages,
         "settings": values["settings"],
         "store": store,
-        "own_users": sorted({one.user for one in role.applications if one.uid}),
+        "own_users": sorted({one.user for one in _with_former_users(role) if one.uid}),
         "releases": {one.folder("").rstrip("/"): _release_settings(one) for one in role.applications},
         "uses_database": _uses_database(role),
         "slow_logs_on_glusterfs": [
@@ -80,7 +80,7 @@ def variables(role: Role) -> dict[str, Any]:
             **(patience if _uses_database(role) else {}),
             **values["settings"],
         }
-    values["pools"] = users.pools(values["pools"], role.variable("apache_virtual_hosts"), role.applications)
+    values["pools"] = users.pools(values["pools"], role.variable("apache_virtual_hosts"), _with_former_users(role))
     extensions = derived.extensions(values["extensions"], role.applications)
     mounts_glusterfs = any(one["type"] == "glusterfs" for one in role.node.get("mounts", ()))
     return {**values, "extensions": extensions, "mounts_glusterfs": mounts_glusterfs}
@@ -102,6 +102,13 @@ def php_pools(values: Mapping[str, Any]) -> list[dict[str, Any]]:
 
 def php_settings(settings: Mapping[str, Any]) -> dict[str, str]:
     return {name: ini(value) for name, value in plain(settings).items()}
+
+
+def _with_former_users(role: Role) -> list[Application]:
+    """An application whose user changes has both pools until Apache sends to the new one."""
+    declared = {one.name: one for one in role.applications}
+    former = role.variable("__application_former_pools", [])
+    return [*role.applications, *(replace(declared[x["application"]], user=x["user"], uid=x["uid"]) for x in former)]
 
 
 def _release_settings(application: Application) -> dict[str, Any]:

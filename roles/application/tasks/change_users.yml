@@ -13,10 +13,11 @@
       lvs.ha_web.application_user:
         step: pause
 
-    - name: Hold requests, and reload the daemons
+    - name: Hold requests, and reload Apache
       lvs.ha_web.application_user:
         step: hold
-        units: "{{ __web_outdated | map('regex_replace', '[.]service$', '') | union(['apache2', __php_service_name]) }}"
+      # The others answer health checks meanwhile.
+      throttle: 1
 
     - name: Give the shares to the new users
       ansible.builtin.import_tasks: hand_over.yml
@@ -41,3 +42,7 @@
     - name: Record the new users
       lvs.ha_web.application_user:
         step: end
+
+    - name: Give up the pools of the former users
+      ansible.builtin.set_fact:
+        __application_former_pools: []

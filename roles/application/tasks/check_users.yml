@@ -26,7 +26,12 @@
           | reject('in', ansible_play_hosts) if __application_closes_later | default(false) else [] }}"
 
     # The roles of storage leave them to the former users.
-    - name: Note the shares that change hands
+    - name: Note the shares that change hands, and the pools that must stay meanwhile
       ansible.builtin.set_fact:
         __application_handovers: "{{ __application_handed }}"
-        __application_with_new_users: "{{ __application_changing }}"
+        __application_former_pools: "{{ __application_users.pools }}"
+
+    - name: Add the server to those with new users
+      ansible.builtin.group_by:
+        key: ha_web_with_new_users
+      changed_when: false

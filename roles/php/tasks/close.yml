@@ -3,4 +3,5 @@
 ---
 - name: Close the sockets of PHP-FPM to all but nginx and Apache
   lvs.ha_web.ensure:
-    steps: "{{ __php_steps.sockets }}"
+    steps:
+      - file: "{{ {'path': '/run/php', 'state': 'directory'} | combine(__php_sockets) }}"

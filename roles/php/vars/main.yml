@@ -9,10 +9,9 @@ __php_steps:
       each: "{{ __php_config.identities | rejectattr('user', 'eq', __php_web_user) }}"
     - user: {name: "{item[user]}", uid: "{item[uid]}", group: "{item[group]}", force: false}
       each: "{{ __php_config.identities | rejectattr('user', 'eq', __php_web_user) }}"
-  # Debian gives it to www-data, who could put links in place of the pid file and the sockets that root creates.
-  sockets:
-    - file: "{{ {'path': '/run/php', 'state': 'directory', 'owner': 'root'} | combine(__php_sockets_now) }}"
   run:
+    # Debian gives it to www-data, who could put links in place of the pid file and the sockets that root creates.
+    - file: "{{ {'path': '/run/php', 'state': 'directory', 'owner': 'root'} | combine(__php_sockets_now) }}"
     - copy:
         content: "d /run/php {{ __php_sockets.mode }} root {{ __php_sockets.group }}\n"
         dest: /etc/tmpfiles.d/{{ __php_service_name }}.conf
@@ -75,8 +74,8 @@ __php_has_own_users: "{{ __php_config.own_users | length > 0 }}"
 # Who reaches a socket runs code as its pool, and reads all of the OPcache. 60999 is the group of nginx and Apache.
 __php_sockets: "{{ {'group': '60999', 'mode': '0750'} if __php_has_own_users else {'group': 'root', 'mode': '0755'} }}"
 # They may get that group only with their reload, so site closes the folder at its end.
-__php_sockets_now: "{{ dict(group=None, mode=None) if __php_has_own_users and __reload_later | default(false)
-  else __php_sockets }}"
+__php_sockets_now: "{{ dict(group=None, mode=None) if __php_has_own_users
+  and (__reload_later | default(false) or __application_former_pools is defined) else __php_sockets }}"
 
 # For the other entry points. preflight.yml replaces it with a fact, so that a run computes it once.
 __php_config: "{{ lookup('lvs.ha_web.role', 'php', version=__php_version) }}"
