@@ -36,12 +36,6 @@
       tags: [application, keepalived]
       when: __application_plans | default([]) | selectattr('moves') | length > 0
 
-    - name: Prepare the shares of applications whose user changes
-      ansible.builtin.include_role:
-        name: lvs.ha_web.application
-        tasks_from: begin_users
-      when: "'ha_web_with_new_users' in group_names"
-
     - name: Renew the claim on the cluster
       ansible.builtin.import_tasks: ../tasks/renew_claim.yml
       tags: [always]

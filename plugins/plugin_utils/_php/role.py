@@ -23,9 +23,11 @@ from .pools import OBSOLETE, ini, read, unknown_packages
 _IDENTITY = ("user", "uid", "group", "gid", "session_path")
 
 
-def configure(role: Role, version: str = "", available: Sequence[str] = ()) -> dict[str, Any]:
+def configure(
+    role: Role, version: str = "", available: Sequence[str] = (), former_users: bool = True
+) -> dict[str, Any]:
     """``version`` is that of PHP on the host, ``available`` the names of apt's PHP packages."""
-    values = variables(role)
+    values = variables(role, former_users)
     pools, problems = read(values)
     sessions = values["sessions"] if isinstance(values["sessions"], dict) else {}
     store = sessions.get("store", "files")
@@ -68,7 +70,7 @@ def check_cluster(role: Role, problems: Problems) -> None:
                 )
 
 
-def variables(role: Role) -> dict[str, Any]:
+def variables(role: Role, former_users: bool = True) -> dict[str, Any]:
     """Return the role's variables, with what the cluster's variables and the applications add to them."""
     values = {**role, **{key: role.variable(f"ha_web_{key}") for key in ("upload_size", "request_time", "mail_relay")}}
     values["upload_size"] = derived.upload_size(values["upload_size"], role.applications)
@@ -80,7 +82,8 @@ def variables(role: Role) -> dict[str, Any]:
             **(patience if _uses_database(role) else {}),
             **values["settings"],
         }
-    values["pools"] = users.pools(values["pools"], role.variable("apache_virtual_hosts"), _with_former_users(role))
+    applications = _with_former_users(role) if former_users else role.applications
+    values["pools"] = users.pools(values["pools"], role.variable("apache_virtual_hosts"), applications)
     extensions = derived.extensions(values["extensions"], role.applications)
     mounts_glusterfs = any(one["type"] == "glusterfs" for one in role.node.get("mounts", ()))
     return {**values, "extensions": extensions, "mounts_glusterfs": mounts_glusterfs}

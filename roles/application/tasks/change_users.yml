@@ -9,6 +9,15 @@
   vars:
     php: "{{ lookup('lvs.ha_web.role', 'php') }}"
   block:
+    - name: Record that users change
+      lvs.ha_web.application_user:
+        step: begin
+
+    - name: Open the shares' files to the new users, which may take long
+      ansible.builtin.import_tasks: hand_over.yml
+      vars:
+        __application_step: lend
+
     - name: Pause tasks and workers
       lvs.ha_web.application_user:
         step: pause

@@ -9,4 +9,4 @@
   when: __php_declared.store in ['files', 'shared']
   vars:
     # Without the version, which the host tells.
-    __php_declared: "{{ lookup('lvs.ha_web.role', 'php') }}"
+    __php_declared: "{{ lookup('lvs.ha_web.role', 'php', former_users=false) }}"
