@@ -6,8 +6,6 @@
     lvs.ha_web.application_user:
       applications: "{{ __application_config.chosen }}"
   any_errors_fatal: true
-  vars:
-    php: "{{ lookup('lvs.ha_web.role', 'php') }}"
   block:
     - name: Record that users change
       lvs.ha_web.application_user:
@@ -36,8 +34,8 @@
     - name: Give sessions, folders and files to the new users
       lvs.ha_web.application_user:
         step: take
-        sessions: "{{ php.identities[0].session_path | dirname
-          if php.store != 'shared' or inventory_hostname == __application_hosts[0] else '' }}"
+        sessions: "{{ __php_config.identities[0].session_path | dirname
+          if __php_config.store != 'shared' or inventory_hostname == __application_hosts[0] else '' }}"
 
     - name: Let requests in
       lvs.ha_web.application_user:
