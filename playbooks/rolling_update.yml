@@ -76,6 +76,12 @@
     - name: Claim the cluster
       ansible.builtin.import_tasks: tasks/claim.yml
 
+    - name: Check that no application's user would change
+      ansible.builtin.include_role:
+        name: lvs.ha_web.application
+        tasks_from: check_users
+      when: ha_web_topology.applications | length > 0 and inventory_hostname in ha_web_topology.groups.web
+
     - name: Check that the cluster's data can do without the host
       ansible.builtin.include_tasks: tasks/check_redundancy.yml
 

@@ -7,7 +7,6 @@
     applications: "{{ __application_config.chosen }}"
     shares: "{{ __application_config.shares }}"
   register: __application_users
-  any_errors_fatal: true
 
 - name: Check that the run can change users
   when: __application_changing | length > 0

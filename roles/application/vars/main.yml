@@ -11,8 +11,8 @@ __application_answers: "{{ __application_hosts | map('extract', hostvars, '__app
   + __application_leader['__application_others'].results | default([]) }}"
 
 # Applications whose user changes, and the shares of ours that change hands with them.
-__application_changing: "{{ __application_hosts | map('extract', hostvars, ['__application_users', 'changing'])
-  | flatten | unique }}"
+__application_changing: "{{ __application_hosts | map('extract', hostvars)
+  | map(attribute='__application_users.changing', default=[]) | flatten | unique }}"
 __application_handed: "{{ __application_config.shares | selectattr('owner')
   | selectattr('application', 'in', __application_changing + ['']) }}"
 
