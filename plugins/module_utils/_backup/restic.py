@@ -32,11 +32,11 @@ _FULL = re.compile(
     r'(?i)no space left|(quota|cap) exceeded|insufficient storage|storage ?full|\(507\)|Write: sftp: "Failure"'
 )
 _ABSENT = re.compile(r"(?is)unable to open config file.*(no such file|does not exist|not found|\b404\b)")
-_NO_BUCKET = re.compile(r"(?i)bucket does not exist|NoSuchBucket")
-_PACK_LOST = re.compile(r"pack \w+: (does not exist|unexpected file size)")
+_NO_BUCKET = re.compile(r"(?m)^Stat\(<config/>\).*(bucket does not exist|NoSuchBucket)")
+_PACK_LOST = re.compile(r"(?m)^pack \w+: (does not exist|unexpected file size)")
 _DAMAGED = re.compile(
     r"repository contains errors|ciphertext verification failed|(wrong|invalid) data returned|hash does not match"
-    r"|(blob|id|tree) .*not found|not found in (the )?(index|repository)"
+    r"|\b(blob|id|tree) .*not found|not found in (the )?(index|repository)"
     r"|<data/\w+>.*(no such file|does not exist|too short)"
 )
 _PREFIX = re.compile(r"(?m)^(.*(returned error, retrying after \S+|\) failed:)|Fatal:( unable to open config file:)?) ")
