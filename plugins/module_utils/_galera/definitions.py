@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from .dump import Definition
@@ -14,6 +14,11 @@ from .loader import Loader
 from .sql import GaleraError, Server, account, identifier, literal, pattern
 
 Account = tuple[str, str]
+_DEFAULTS = {
+    **dict.fromkeys(("sql_mode", "time_zone"), "DEFAULT"),
+    **dict.fromkeys(("character_set_client", "character_set_connection"), "utf8mb4"),
+}
+_PLACE = re.compile(r"ERROR \d+ \(\w+\) at line (\d+): ")
 # No such database, table or function, or a view of such.
 _MISSING = re.compile(r"ERROR (?:1049|1146|1305|1356) \(\w+\)(?: at line \d+)?: [^']*?(?:'|FUNCTION )([^.' ]+)")
 
@@ -59,33 +64,38 @@ def create(
     loader: Loader, database: str, definitions: Sequence[Definition], definers: Definers | None
 ) -> dict[str, str]:
     """Without ``definers`` it is a trial. Return the views that wait for another database, each with the reason."""
-    views = [one for one in definitions if one.kind == "VIEW"]
-
-    def run(one: Definition) -> None:
-        loader.run(database, [_script(one, database, definers.choose(one.definer) if definers else "")])
-
-    for one in (one for one in definitions if one.kind != "VIEW"):
-        try:
-            run(one)
-        except GaleraError as error:
-            raise _refused(one, error) from None
-    # One may select from another that comes later.
+    pending = sorted(definitions, key=lambda one: one.kind == "VIEW")
+    # A view may select from another that comes later.
     while True:
-        failed = []
-        for one in views:
-            try:
-                run(one)
-            except GaleraError as error:
-                failed.append((one, error))
-        if len(failed) in (0, len(views)):
+        failed = list(_failures(loader, database, pending, definers))
+        if len(failed) in (0, len(pending)):
             return _waiting(database, failed)
-        views = [one for one, _error in failed]
+        pending = [one for one, _error in failed]
 
 
-def _script(one: Definition, database: str, definer: str) -> bytes:
+def _failures(
+    loader: Loader, database: str, definitions: Sequence[Definition], definers: Definers | None
+) -> Iterator[tuple[Definition, GaleraError]]:
+    """Create them, and yield the views that fail. Each is one line to the client."""
+    while definitions:
+        lines = [_line(one, database, definers.choose(one.definer) if definers else "") for one in definitions]
+        try:
+            loader.run(database, lines)
+            return
+        except GaleraError as error:
+            if not (place := _PLACE.match(str(error))):
+                raise
+            one, *definitions = definitions[int(place[1]) - 1 :]
+            if one.kind != "VIEW":
+                raise _refused(one, error) from None
+            yield one, error
+
+
+def _line(one: Definition, database: str, definer: str) -> bytes:
     """EXECUTE takes a single statement, whatever its text holds."""
-    settings = "".join(f", {name} = {literal(value)}" for name, value in one.settings.items())
-    return f"SET @one = x'{one.statement(database, definer).hex()}'{settings}; EXECUTE IMMEDIATE @one;".encode()
+    values = _DEFAULTS | {name: literal(value) for name, value in one.settings.items()}
+    settings = "".join(f", {name} = {value}" for name, value in values.items())
+    return f"SET @one = x'{one.statement(database, definer).hex()}'{settings}; EXECUTE IMMEDIATE @one;\n".encode()
 
 
 def _waiting(database: str, failed: Sequence[tuple[Definition, GaleraError]]) -> dict[str, str]:
@@ -102,4 +112,4 @@ def _refused(one: Definition, error: GaleraError) -> GaleraError:
 
 
 def _reason(error: GaleraError) -> str:
-    return re.sub(r"^ERROR \d+ \(\w+\)(?: at line \d+)?: ", "", str(error))
+    return _PLACE.sub("", str(error))

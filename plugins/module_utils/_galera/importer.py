@@ -96,8 +96,6 @@ class Import:
         room.check(self.summary.size // 2)
         try:
             warnings = loading.run(staging.name, room.watch(dump.script(self.path, self.summary, staging.name)))
-            for kind, name in set(staging.entries()) - set(staging.entries(*TABLES)):
-                raise GaleraError(f"it creates the {kind.lower()} {name} among other statements. Give it its own.")
             # Creating them reads no rows and writes none, whatever they select from.
             loading.grant("SET USER, SELECT, SHOW VIEW, EXECUTE")
             waiting = definitions.create(loading, staging.name, self.summary.definitions, None)

@@ -49,13 +49,13 @@ class Schema:
     def entries(self, *kinds: str) -> list[Entry]:
         """Return all, or those of some kinds, in an order in which they can be dropped."""
         kind = "IF(table_type IN ('VIEW', 'SEQUENCE'), table_type, 'TABLE')"
-        found = [
-            *self._ask("'EVENT', event_name", "events", "event_schema"),
-            *self._ask("'TRIGGER', trigger_name", "triggers", "trigger_schema"),
-            *sorted(self._ask("routine_type, routine_name", "routines", "routine_schema"), reverse=True),
-            *sorted(self._ask(f"{kind}, table_name", "tables", "table_schema"), reverse=True),
-        ]
-        return [Entry(*row) for row in found if not kinds or row[0] in kinds]
+        asked = (
+            self._select("'EVENT', event_name", "events", "event_schema"),
+            self._select("'TRIGGER', trigger_name", "triggers", "trigger_schema"),
+            self._select("routine_type, routine_name", "routines", "routine_schema") + " ORDER BY 1 DESC, 2",
+            self._select(f"{kind}, table_name", "tables", "table_schema") + " ORDER BY 1 DESC, 2 DESC",
+        )
+        return [Entry(*row) for row in self.server.query(";".join(asked)) if not kinds or row[0] in kinds]
 
     def other_engines(self) -> list[str]:
         """Return the tables that Galera does not replicate."""
@@ -69,11 +69,14 @@ class Schema:
 
     def broken_views(self) -> list[str]:
         """Return those that would stop a dump."""
-        return [one.name for one in self.entries("VIEW") if self._is_broken(one.name)]
+        views = [one.name for one in self.entries("VIEW")]
+        return [one for one in views if self._any_is_broken([one])] if self._any_is_broken(views) else []
 
-    def _is_broken(self, view: str) -> bool:
+    def _any_is_broken(self, views: Iterable[str]) -> bool:
         try:
-            self.server.query(f"SHOW FIELDS FROM {self.qualified(view)}; SHOW CREATE VIEW {self.qualified(view)}")
+            self.server.query(
+                "".join(f"SHOW FIELDS FROM {x}; SHOW CREATE VIEW {x};" for x in map(self.qualified, views))
+            )
         except GaleraError as error:
             if not _BROKEN_VIEW.search(str(error)):
                 raise
@@ -127,6 +130,9 @@ class Schema:
         self.server.query(";\n".join([settings, *statements]), _LONG_S)
 
     def _ask(self, columns: str, table: str, key: str) -> list[list[str]]:
+        return self.server.query(self._select(columns, table, key))
+
+    def _select(self, columns: str, table: str, key: str) -> str:
         """Only the first condition keeps the server from opening all databases, and only the second minds the case."""
         where = f"{key} = {literal(self.name)} AND BINARY {key} = BINARY {literal(self.name)}"
-        return self.server.query(f"SELECT {columns} FROM information_schema.{table} WHERE {where}")
+        return f"SELECT {columns} FROM information_schema.{table} WHERE {where}"

@@ -32,10 +32,11 @@ _OFF = ("0", "off", "false")
 
 
 class Session:
-    def __init__(self, notes: Notes) -> None:
+    def __init__(self, notes: Notes, exact: bool) -> None:
+        """A backup may hold rows that were written without their CHECK."""
         self._notes = notes
         # What is missing, or None, is as the server has it.
-        self.values: dict[str, str | None] = {}
+        self.values: dict[str, str | None] = {_CHECKS: "0"} if exact else {}
         self._saved: dict[str, str | None] = {}
 
     @property
@@ -58,13 +59,13 @@ class Session:
         return {name: value for name in _OF_DEFINITIONS if (value := self.values.get(name)) is not None}
 
     def statement(self, cascade: bool = False) -> bytes:
-        """Tables come in any order, and an id of 0 stays. Only what changes rows needs ``cascade``."""
+        """Tables come in any order, and an id of 0 or a 31 February stays. Only what changes rows needs ``cascade``."""
         mode, zone = self.values.get("sql_mode"), self.values.get("time_zone")
         charset = "utf8mb4" if self.charset.startswith("utf8") else self.charset
         settings = {
             "character_set_client": f"'{charset}'",
             "character_set_connection": f"'{charset}'",
-            "sql_mode": "CONCAT({}, ',NO_AUTO_VALUE_ON_ZERO')".format(
+            "sql_mode": "CONCAT({}, ',NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES')".format(
                 "@@GLOBAL.sql_mode" if mode is None else f"'{mode}'"
             ),
             "time_zone": "DEFAULT" if zone is None else f"'{zone}'",

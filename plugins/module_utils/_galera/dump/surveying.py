@@ -51,7 +51,7 @@ class _Survey:
         self._exact, self._notes, self._endings = exact, Notes(), endings.Endings()
         self._page, text = page, encodings.Text(packing.blocks(path), page)
         self._splitter, self._characters = Splitter(text), Characters(text, self._notes)
-        self._schema, self._session = Schema(self._notes, exact), Session(self._notes)
+        self._schema, self._session = Schema(self._notes, exact), Session(self._notes, exact)
         self._counts: Counter[str] = Counter()
         self._transactions = Transactions(self._schema, self._session)
 
