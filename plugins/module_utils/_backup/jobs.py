@@ -35,7 +35,7 @@ def back_up(settings: Settings, say: Say, planned: str = "") -> str:
             text = f"The backup {backup.title} was made, but may be unreadable: it builds on the repository's data,"
             raise BackupError(f"{text} which the proof of {failed.date} UTC has found damaged.", REPAIR, "damaged")
         try:
-            removed = repository.prune(restic, site)
+            removed = repository.prune(restic, found, site)
         except BackupError as error:
             text = f"The backup {backup.title} was made, but old ones cannot be removed. {error.text}"
             raise BackupError(text, error.remedy, error.cause) from None
@@ -106,7 +106,7 @@ def prune(settings: Settings) -> str:
     """It needs no room in the repository but for its lock and a new index."""
     with opened(settings) as restic:
         restic.identity()
-        said = repository.prune(restic, site_of(settings), "--max-repack-size=0")
+        said = repository.prune(restic, look(restic), site_of(settings), "--max-repack-size=0")
         look(restic)
         return said
 

@@ -34,13 +34,11 @@ def connect(restic: Restic, may_create: bool) -> tuple[str, bool]:
     return identity, created
 
 
-def prune(restic: Restic, site: str, *options: str) -> str:
-    """Remove the site's backups that no rule keeps, and say how many."""
+def prune(restic: Restic, found: Catalogue, site: str, *options: str) -> str:
+    """Remove the site's backups that no rule keeps, and say how many. One that has ended since ``found`` stays."""
     if not restic.settings.keep:
         return "All backups are kept."
     rules = [f"--keep-{rule}={number}" for rule, number in restic.settings.keep.items()]
-    # First, so that a backup which ends meanwhile is not in it.
-    found = catalogue(restic)
     chosen = (f"--host={site}", tags({"kind": COMPLETE}), "--group-by=host")
     groups = restic.json("forget", "--dry-run", "--no-lock", *chosen, *rules)
     expired = found.expired(site, [one["id"] for group in groups or () for one in group["keep"]], time.time())
