@@ -25,7 +25,7 @@ options:
     type: str
     choices: [look, begin, lend, pause, hold, give, take, open, settle, end]
     required: true
-  applications: {description: As JSON from P(lvs.ha_web.role#lookup)., type: str, default: "{}"}
+  applications: {description: As JSON from P(lvs.ha_web.role#lookup)., type: str}
   shares:
     description: Of each C(name), C(application), C(path), C(owner), C(group) and C(mode).
     type: list
@@ -71,7 +71,7 @@ def main() -> None:
     module = AnsibleModule(
         {
             "step": {"type": "str", "choices": STEPS, "required": True},
-            "applications": {"type": "str", "default": "{}", "no_log": True},
+            "applications": {"type": "str", "no_log": True},
             "shares": {"type": "list", "elements": "dict", "default": []},
             "former": {"type": "list", "elements": "int", "default": []},
             "sessions": {"type": "str", "default": ""},
@@ -81,7 +81,7 @@ def main() -> None:
     given, step = module.params, module.params["step"]
     umask = os.umask(0o022)
     try:
-        users = NewUsers([Application(**one) for one in json.loads(given["applications"]).values()])
+        users = NewUsers([Application(**one) for one in json.loads(given["applications"] or "{}").values()])
         if step == "look":
             module.exit_json(**users.look(given["shares"]))
         elif module.check_mode:
