@@ -29,5 +29,6 @@ if __name__ == "__main__":
     changes = yaml.safe_load(file.read_text(encoding="utf-8"))
     release = changes["releases"][sys.argv[1]]
     release["modules"] = public("modules", release.get("modules", []))
-    release["plugins"] = {kind: kept for kind, its in release.get("plugins", {}).items() if (kept := public(kind, its))}
+    plugins = {kind: public(kind, its) for kind, its in release.get("plugins", {}).items()}
+    release["plugins"] = {kind: its for kind, its in plugins.items() if its}
     file.write_text(yaml.safe_dump(changes), encoding="utf-8")

@@ -9,6 +9,7 @@ import sysconfig
 import tempfile
 from collections.abc import Sequence
 from pathlib import Path
+from typing import IO
 
 from . import cache
 from .engine import image
@@ -42,7 +43,7 @@ def _system(release: str) -> Path:
     return cache.get(CACHE, f"chroot-{release}", cache.key(archive.name), unpack)
 
 
-def run(release: str, command: Sequence[str]) -> int:
+def run(release: str, command: Sequence[str], output: IO[bytes] | None = None) -> int:
     """Run a command there, in the repository's folder and with its Python packages; return the exit code."""
     packages = (pythons.packages(release), Path(sysconfig.get_path("purelib")).resolve())
     environment = {
@@ -56,4 +57,4 @@ def run(release: str, command: Sequence[str]) -> int:
     with tempfile.TemporaryDirectory(prefix="ha-web-chroot-", dir="/var/tmp") as scratch:
         folders = map(str, (_system(release), scratch, REPO, CACHE))
         words = [*_ALONE, "sh", "-ec", _ENTER, "sh", *folders, *command]
-        return subprocess.run(words, env=environment, stdin=subprocess.DEVNULL, check=False).returncode
+        return subprocess.call(words, env=environment, stdin=subprocess.DEVNULL, stdout=output, stderr=output)

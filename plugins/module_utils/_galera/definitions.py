@@ -43,7 +43,7 @@ class Definers:
         owners = [(user, host) for user, host, owner in users if owner == "1"]
         allowed = owners if source is None else [(user, host) for user, host, _owner in users]
         if source == database:
-            allowed += [(user, host) for user, host in server.query("SELECT user, host FROM mysql.global_priv")]
+            allowed += [(row[0], row[1]) for row in server.query("SELECT user, host FROM mysql.global_priv")]
         return cls(server, database, owners, allowed)
 
     def choose(self, former: Account | None) -> str:

@@ -94,7 +94,7 @@ class Schema:
         with tempfile.TemporaryFile(dir="/dev/shm") as errors:
             with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors) as process:
                 try:
-                    while piece := cast("IO[bytes]", process.stdout).read(1 << 20):
+                    while piece := cast(IO[bytes], process.stdout).read(1 << 20):
                         yield piece
                 except BaseException:
                     process.kill()

@@ -259,7 +259,7 @@ def places(host: VirtualHost) -> dict[str, list[str]]:
 
 def _path(host: VirtualHost, url: str) -> str:
     alias = _alias(host, url)
-    return (host.aliases[alias] if alias else host.document_root) + url.removeprefix(alias)
+    return {**host.aliases, "": host.document_root}[alias] + url.removeprefix(alias)
 
 
 def _alias(host: VirtualHost, url: str) -> str:
