@@ -63,7 +63,7 @@ def _lost_shares(role: Role, traces: signs.Traces) -> str:
     plan, topology = role.variable("__glusterfs_plan"), role.topology
     paths = {one["name"]: one["path"] for node in topology["nodes"].values() for one in node["mounts"]}
     new = {share: paths[share] for share in plan["new"] if share in paths}
-    found = list(signs.problems(new, traces, topology["groups"]["web"], plan["new_pool"]))
+    found = list(signs.problems(new, traces, topology["groups"], plan["new_pool"]))
     return report(found, "replicated storage", "it was not changed") if found else ""
 
 

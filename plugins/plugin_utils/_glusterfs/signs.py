@@ -13,23 +13,26 @@ from ...module_utils._glusterfs.layout import volume_of
 from ...module_utils._problems import Problem
 from .._topology.declared.fields import names
 
-# By host, what the module glusterfs_info returns as traces.
+# By host, what the module glusterfs_info returns as traces. A host that has not answered is missing.
 Traces = Mapping[str, Mapping[str, Any]]
 _REMEDY = (
-    "Mount a disk that is missing, and check glusterfs_root and the group replicated_storage. To begin with empty"
-    ' shares, add -e glusterfs_new_shares=true; to fill them, see "Getting the files out" in docs/storage.md.'
+    "Bring back a host or a disk that is missing, and check glusterfs_root and the group replicated_storage. To begin"
+    ' with empty shares, add -e glusterfs_new_shares=true; to fill them, see "Getting the files out" in'
+    " docs/storage.md."
 )
 
 
-def problems(new: Mapping[str, str], hosts: Traces, web: Sequence[str], new_pool: bool) -> Iterator[Problem]:
+def problems(
+    new: Mapping[str, str], hosts: Traces, groups: Mapping[str, Sequence[str]], new_pool: bool
+) -> Iterator[Problem]:
     """``new`` has the mount points of the shares that have no volume."""
     for share, path in new.items():
         signs = list(_of_volume(volume_of(share), hosts))
         # Otherwise it moves here from another place, and its files are copied.
         if not any(path in one["units"] for one in hosts.values()):
-            signs += [*_of_share(share, path, hosts), *(_of_cluster(hosts, web) if new_pool else ())]
+            signs += [*_of_share(share, path, hosts), *(_of_cluster(hosts, groups) if new_pool else ())]
         if signs:
-            words = f"would begin empty, and the cluster seems to have had its files: {'; '.join(signs)}."
+            words = f"would begin empty, and the cluster may have had its files: {'; '.join(signs)}."
             yield Problem(f'share "{share}"', words, _REMEDY)
 
 
@@ -54,14 +57,14 @@ def _of_share(share: str, path: str, hosts: Traces) -> Iterator[str]:
             yield f"a release on {host} links to it"
 
 
-def _of_cluster(hosts: Traces, web: Sequence[str]) -> Iterator[str]:
+def _of_cluster(hosts: Traces, groups: Mapping[str, Sequence[str]]) -> Iterator[str]:
     """A web server that is still deployed would have the share's mount, if there had been one."""
-    if any(hosts[host]["serves"] for host in web if host in hosts):
+    if any(hosts[host]["serves"] for host in groups["web"] if host in hosts):
         return
     for host, one in hosts.items():
         if one["releases"]:
             yield f"{host} has releases of {names(one['releases'])}"
         if one["databases"]:
             yield f"{host} has the database {names(one['databases'])}"
-    if web and not hosts.keys() & web:
-        yield "no web server answers that could say otherwise"
+    if silent := sorted({*groups["all"], *groups["retired"]} - hosts.keys()):
+        yield f"{names(silent)} could not be searched for them"

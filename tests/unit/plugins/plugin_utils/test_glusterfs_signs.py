@@ -21,14 +21,16 @@ EXPORT = {"etc/exports.d/ha-web.exports": "# shared, /srv/export/shared\n"}
 FROM_NFS = {UNIT: f"What=10.0.0.5:/shared\nWhere={SHARE}\n"}
 
 
-def told(top: Path, hosts: dict[str, dict[str, str | Path]], new_pool: bool = True) -> str:
+def told(top: Path, hosts: dict[str, dict[str, str | Path] | None], new_pool: bool = True) -> str:
+    """A host with None does not answer."""
     for host, files in hosts.items():
-        for name, content in files.items():
+        for name, content in (files or {}).items():
             file = top / host / name
             file.parent.mkdir(parents=True, exist_ok=True)
             file.symlink_to(content) if isinstance(content, Path) else file.write_text(content)
-    found = {host: traces(top / host) for host in hosts}
-    return " ".join(one.message for one in problems({"shared": SHARE}, found, ["web"], new_pool))
+    found = {host: traces(top / host) for host, files in hosts.items() if files is not None}
+    groups = {"web": ["web"], "all": [*hosts.keys() - {"old"}], "retired": [*hosts.keys() & {"old"}]}
+    return " ".join(one.message for one in problems({"shared": SHARE}, found, groups, new_pool))
 
 
 @pytest.mark.parametrize(
@@ -57,7 +59,8 @@ def test_sign_of_the_share(tmp_path: Path, hosts: dict, words: str, new_pool: bo
     [
         ({"web": RELEASE}, "web has releases of blog"),
         ({"web": {}, "db": TABLES}, "db has the database blog."),
-        ({"store": {}}, "no web server answers"),
+        ({"web": None, "store": {}}, "web could not be searched"),
+        ({"web": {}, "db": None, "old": None}, "db and old could not be searched"),
     ],
 )
 def test_sign_of_the_cluster_counts_only_without_any_volume(tmp_path: Path, hosts: dict, words: str) -> None:
@@ -68,7 +71,7 @@ def test_sign_of_the_cluster_counts_only_without_any_volume(tmp_path: Path, host
 PASSING = {
     "bare hosts": {"web": {}, "store": {}},
     "an interrupted first deployment": {"web": {}, "db": GALERA},
-    "the first share of a site that serves": {"web": {**DEPLOYED, **RELEASE}, "db": TABLES},
+    "the first share of a site that serves": {"web": {**DEPLOYED, **RELEASE}, "db": TABLES, "old": None},
     "a move from NFS": {"web": {**FROM_NFS, **RELEASE, **LINK}, "db": TABLES, "nfs": EXPORT},
     "another share's brick": {"web": {"srv/ha-web/bricks/ha-web-shared2/.glusterfs/x": ""}},
     "a copy within a share, which is not entered": {
