@@ -15,7 +15,7 @@ import pytest
 import yaml
 from lab import playbook
 from lab.measure.load import Load
-from lab.measure.monitor import OPERATOR, causes, of
+from lab.measure.monitor import OPERATOR, causes, codes, of
 from lab.on_call import SHARED, SHOP, Desk
 from lab.report import wait_for
 from lab.settings import BUILD, REPO
@@ -235,6 +235,8 @@ def test_deploy_warns_of_an_open_folder(desk: Desk) -> None:
     said = desk.run("deploy", ONLY_SHOP)
     assert ask(desk, "web2", "/private/key.txt") == "open"
     assert re.search(r"\[WARNING\]: [^\[]*/private", said), said
+    desk.cluster.run("web2", "systemctl is-active ha-web-htaccess.timer && systemctl start ha-web-htaccess")
+    desk.monitor.wait_until("the open folder", lambda state: "htaccess_ignored" in codes(state), 120)
 
 
 def test_file_made_by_hand_is_not_overwritten(desk: Desk) -> None:
@@ -283,7 +285,7 @@ def test_monitor_knows_of_cached_and_stale_pages_and_maintenance(desk: Desk) -> 
         desk.cluster.run("db1", "systemctl stop mariadb")
         shows("stale pages", "failing", "stale")
         cause = ("no_writer", {"pages_failing", "tasks_stalled"})
-        desk.monitor.wait_until("one cause", lambda seen: causes(seen) == [cause], 90)
+        desk.monitor.wait_until("one more cause", lambda seen: causes(seen) == [cause, ("htaccess_ignored", set())], 90)
         desk.cluster.run("db1", "systemctl start mariadb")
         shows("cached pages", "ok", "cached")
         desk.run("maintenance", "--extra-vars=application=blog state=on")

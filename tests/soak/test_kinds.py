@@ -207,6 +207,34 @@ def test_only_strangers_get_cached_pages(site: EditedSite, kind: str) -> None:
     assert known.is_known_everywhere()
 
 
+@pytest.mark.parametrize(("user", "name"), [(True, "app-symfony"), ("shopkeeper", "shopkeeper"), (None, "www-data")])
+def test_own_user_and_cache_keys_are_added_changed_and_removed(site: EditedSite, user: object, name: str) -> None:
+    one, blog = author(site, "symfony"), stranger(site, "wordpress")
+    photo = one.upload_photo()
+    keys = {"symfony": {"user": user}, "wordpress": {"vary_headers": [f"X-{name}"], "vary_cookies": [name]}}
+    for kind, values in keys.items():
+        for key, value in values.items():
+            declared(site, kind).pop(key, None)
+            declared(site, kind).update({key: value} if user else {})
+    if user is True:
+        assert not is_unchanged(site.run("site", "--check"))
+    site.run()
+    assert one.is_known_everywhere()
+    assert one.statuses(photo, "--output", "/dev/null") == {200}
+    assert {answer.text for answer in one.everywhere(one.save("Second words"))} == {"Second words"}
+    files = " ".join(f"/srv/applications/symfony/current/public{path}" for path in (photo, one.upload_photo()))
+    assert site.cluster.run("web2", f"stat --format=%U {files}").split() == [name] * 2
+    assert f"run by {name}" in site.run("run", application="symfony", command="echo run by $(whoami)")
+    reads = f"cat /srv/applications/symfony/current/.env.local {files} 2>/dev/null | wc --bytes"
+    assert bool(int(as_php(site, "wordpress", reads))) == (user is None)
+
+    page = f"/?varies={name}"
+    blog.everywhere(page)
+    for option, value in (("--header", "X-{}: 1"), ("--cookie", "{}=1")):
+        for other in ("app-symfony", "shopkeeper"):
+            assert cache_states(blog, page, option, value.format(other)) == {"MISS" if other == name else "HIT"}
+
+
 def test_tls_is_one_line(site: EditedSite) -> None:
     pair = {"certificate": str(SOURCES / "a.crt"), "key": str(SOURCES / "a.key")}
     command = "openssl req -x509 -newkey rsa:2048 -nodes -days 90 -subj /CN=a -out a.crt -keyout a.key -addext"
