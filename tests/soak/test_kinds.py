@@ -223,7 +223,7 @@ def test_own_user_and_cache_keys_are_added_changed_and_removed(site: EditedSite,
     assert one.statuses(photo, "--output", "/dev/null") == {200}
     assert {answer.text for answer in one.everywhere(one.save("Second words"))} == {"Second words"}
     files = " ".join(f"/srv/applications/symfony/current/public{path}" for path in (photo, one.upload_photo()))
-    assert site.cluster.run("web2", f"stat --format=%U {files}").split() == [name] * 2
+    assert site.cluster.run("web2", f"runuser -u {name} -- stat --format=%U {files}").split() == [name] * 2
     assert f"run by {name}" in site.run("run", application="symfony", command="echo run by $(whoami)")
     reads = f"cat /srv/applications/symfony/current/.env.local {files} 2>/dev/null | wc --bytes"
     assert bool(int(as_php(site, "wordpress", reads))) == (user is None)
