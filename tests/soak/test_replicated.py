@@ -336,7 +336,8 @@ def test_files_are_got_out_of_the_last_copy(site: EditedSite) -> None:
         "systemctl stop glusterd ha-web-glusterfs-bricks;"
         f" mv {BRICKS} /srv/ha-web/rescued; rm -r /var/lib/glusterd/vols/ha-web-* /var/lib/glusterd/glusterd.info",
     )
-    assert "store1 has the brick /srv/ha-web/rescued/ha-web-shared" in changes_nothing(site, NFS)
+    said = changes_nothing(site, NFS)
+    assert re.search("store1 has the brick [^;]*/srv/ha-web/rescued/ha-web-shared", said), said
     site.run("site", NFS, glusterfs_new_shares=True)
     cluster.run(
         "store1",
