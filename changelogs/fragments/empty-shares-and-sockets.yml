@@ -1,7 +1,8 @@
 ---
 breaking_changes:
   - glusterfs - ``site`` refuses to create an empty volume for a share that seems to have had files, as when all hosts
-    of replicated storage were installed anew. To begin empty, add ``-e glusterfs_new_shares=true``.
+    of replicated storage were installed anew. A first deployment needs an answer from every host for that. To begin
+    empty, add ``-e glusterfs_new_shares=true``.
   - nfs - A share that moves to replicated storage while its old server is gone needs ``-e nfs_copy=false``.
 security_fixes:
   - mariadb - The packet filter let IPv6 through, on which MariaDB answers when ``mariadb.socket`` has started it. It
