@@ -56,12 +56,12 @@ def test_neither_a_socket_unit_nor_ipv6_leads_to_the_database(cluster: Cluster) 
         address = f"fd00:16::{host[-1]}/64"
         cluster.run(host, f"sysctl net.ipv6.conf.eth0.disable_ipv6=0 && ip address add {address} dev eth0 nodad")
     # Nothing listens, so whatever passes the filters is refused at once. The firewall would drop it all.
-    cluster.run("host2", "systemctl stop ha-web-firewall")
+    cluster.run("host2", "systemctl stop ha-web-keep ha-web-firewall")
     knock = "timeout 3 bash -c '>/dev/tcp/fd00:16::2/{}' 2>/dev/null; echo $?"
     try:
         assert [cluster.run("host1", knock.format(port)).strip() for port in (3307, 3306, 24007)] == ["1", "124", "124"]
     finally:
-        cluster.run("host2", "systemctl start ha-web-firewall")
+        cluster.run("host2", "systemctl start ha-web-firewall ha-web-keep")
         for host in ("host1", "host2"):
             cluster.run(host, f"ip address delete fd00:16::{host[-1]}/64 dev eth0")
 

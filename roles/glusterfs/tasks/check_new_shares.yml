@@ -10,7 +10,7 @@
     | reject('in', ha_web_unreachable | default([])) }}"
   register: __glusterfs_traces
   ignore_unreachable: true
-  # Without it one host that cannot be reached ends the play for all. The next task names those without an answer.
+  # Without it one host that cannot be reached ends the play for all. For a new pool, silence is a refusal.
   ignore_errors: true  # noqa: ignore-errors
 
 - name: Check that no share that has had files begins empty
