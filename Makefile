@@ -6,7 +6,7 @@ SHELL := /bin/bash
 .PHONY: help venv up wordpress proof kills rehearse status shell down engine-up engine-down engine-status \
         readmes docs lint unit page-test sanity ee-test engine-test integration database-test \
         bench bench-ipvs bench-topology bench-faults bench-web bench-balancer bench-php bench-pages bench-backup \
-        molecule molecule-all again soak test jobs newcomer release clean-cache
+        bench-visits molecule molecule-all again soak test jobs newcomer release clean-cache
 LAB := PYTHONPATH=tests .venv/bin/python -m lab
 # Those tests also look at pages in a browser.
 molecule molecule-all again soak page-test test: export HA_WEB_TESTS := 1
@@ -134,6 +134,9 @@ bench-php: venv ## what the opcode cache gains and costs, as ratios (6 minutes)
 
 bench-pages: venv ## WordPress through the VIP, with and without its cache, beside Debian's nginx and PHP-FPM (12 minutes)
 	@$(LAB) run .venv/bin/python -m lab.bench.pages --inventory tests/lab/bench/wordpress --out build/bench-pages
+
+bench-visits: venv ## CPU time of pictures, visits, sessions and uploads on three hosts, beside one plain server (35 minutes)
+	@$(LAB) run .venv/bin/python -m lab.bench.visits $(ARGS)
 
 bench-backup: venv ## import, backup, proof and restore beside the bare tools: make bench-backup ARGS="--sizes 1 --no-s3"
 	@PYTHONPATH=tests:.collections .venv/bin/python -m lab.bench.backup $(ARGS)

@@ -42,7 +42,11 @@ TOOLS: dict[str, tuple[str, ...]] = {
     ),
     "mypy scheduler": ("mypy", "-p", "ha_web_scheduler"),
     "mypy acme": ("mypy", "--explicit-package-bases", "-p", "ha_web_acme"),
-    "mypy glusterfs": ("mypy", "roles/glusterfs/files/watch.py", "roles/handover/files/shutdown.py"),
+    "mypy glusterfs": (
+        *("mypy", "roles/handover/files/shutdown.py"),
+        *(f"roles/glusterfs/files/{name}.py" for name in ("local_reads", "watch")),
+    ),
+    "mypy nginx": ("mypy", *(f"roles/nginx/files/{name}.py" for name in ("cache_lock", "request_queue"))),
     "mypy mariadb": ("mypy", *map(str, sorted(REPO.glob("roles/mariadb/files/*.py")))),
     "mypy tools": (
         *("mypy", "tests/docsite/build.py", "tests/docsite/check.py"),

@@ -31,6 +31,15 @@
     __web_may_leave.results | rejectattr('servers', 'defined') | length == 0
     and __web_may_leave.results | rejectattr('unknown', 'defined') | length > 0
 
+- name: Restart the drained server's Apache, if a reload is not enough
+  ansible.builtin.include_role:
+    name: lvs.ha_web.apache
+    tasks_from: restart
+    apply: {tags: [always]}
+  when:
+    - *leaves
+    - __web_to_reload | select('match', 'apache2') | length > 0
+
 - name: Reload the daemons
   ansible.builtin.systemd_service:
     name: "{{ item }}"

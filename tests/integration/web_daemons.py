@@ -15,7 +15,7 @@ FILES = Path(__file__).with_name("application")
 
 
 @contextmanager
-def _daemon(command: str, address: tuple[str, int] | str) -> Iterator[None]:
+def daemon(command: str, address: tuple[str, int] | str) -> Iterator[None]:
     with subprocess.Popen(["sh", "-c", command]) as process, ExitStack() as stack:
         stack.callback(process.terminate)
         deadline = time.monotonic() + 20
@@ -37,7 +37,7 @@ def make_certificate() -> None:
 def php_fpm(options: str = "", file: str = "php-fpm.conf") -> AbstractContextManager[None]:
     Path("/run/php").mkdir(exist_ok=True)
     [fpm] = map(str, Path("/usr/sbin").glob("php-fpm?*"))
-    return _daemon(f"exec {fpm} -F -y {FILES}/{file} {options}", "/run/php/ha-web-www.sock")
+    return daemon(f"exec {fpm} -F -y {FILES}/{file} {options}", "/run/php/ha-web-www.sock")
 
 
 @contextmanager
@@ -45,5 +45,5 @@ def web_servers(inventory: str) -> Iterator[None]:
     files = FILES / inventory
     apache = f". /etc/apache2/envvars; mkdir -p $APACHE_RUN_DIR; exec apache2 -D FOREGROUND -f {files}-apache2.conf"
     nginx = f"exec nginx -g 'daemon off;' -c {files}-nginx.conf"
-    with _daemon(apache, ("127.0.0.1", 8080)), _daemon(nginx, ("127.0.0.1", 80)):
+    with daemon(apache, ("127.0.0.1", 8080)), daemon(nginx, ("127.0.0.1", 80)):
         yield

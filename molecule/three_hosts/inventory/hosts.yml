@@ -27,8 +27,8 @@ all:
     ha_web_firewall: true
     keepalived_listen: 0
     ha_web_monitor: false
-    # The buffer pool that a host of 2 GiB gets: a container sees the engine's memory. Each transfer copies the log.
-    mariadb_settings: {innodb_buffer_pool_size: 512M, innodb_log_file_size: 8M}
+    # Each transfer of the database copies the log.
+    mariadb_settings: {innodb_log_file_size: 8M}
     mariadb_galera_options: {gcache.size: 16M}
     mariadb_disk_reserve: 32
     # Beside another engine this one may stand still for seconds, which must move no VIP and eject nobody.

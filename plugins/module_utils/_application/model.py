@@ -16,6 +16,8 @@ GATES = "/run/ha-web-gates"
 MARK = ".ha-web-release"
 # A link in each release. nginx keys cached pages by where it leads.
 PAGES = ".ha-web-pages"
+# In the first shared folder. Who touches it purges the page cache of all servers.
+PURGE = ".ha-web-purge"
 # A request with this cookie is not answered from the page cache.
 UNCACHED_COOKIE = "ha_web_uncached"
 # The shared folder that holds an application's shared_files.
@@ -86,6 +88,10 @@ class Application:
     vary_headers: list[str] = field(default_factory=list)
     vary_cookies: list[str] = field(default_factory=list)
     uncached: list[str] = field(default_factory=list)
+    ignored_cookies: list[str] = field(default_factory=list)
+    ignored_parameters: list[str] = field(default_factory=list)
+    # None leaves it to the settings of its virtual host.
+    fast_uploads: bool | None = None
     tasks: list[dict[str, Any]] = field(default_factory=list, repr=False)
     workers: list[dict[str, Any]] = field(default_factory=list, repr=False)
     # The number of a user of its own; 0 where it has that of a pool.
@@ -126,6 +132,11 @@ class Application:
     @property
     def maintenance_page(self) -> str:
         return f"{self.home}/maintenance.html"
+
+    @property
+    def purge_file(self) -> str:
+        mount = self.mounts.get(self.shared[0]) if self.shared else None
+        return f"{mount}/{PURGE}" if mount else ""
 
     @property
     def paths(self) -> list[str]:

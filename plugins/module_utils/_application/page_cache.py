@@ -4,10 +4,14 @@
 
 from __future__ import annotations
 
+import time
 import uuid
+from contextlib import suppress
 from pathlib import Path
 
 from .model import PAGES, Application
+
+_KEPT_S = 60
 
 
 def is_missing(application: Application, release: str) -> bool:
@@ -22,4 +26,10 @@ def clear(application: Application, release: str) -> None:
         target.touch()
         new = target.with_suffix(".link")
         new.symlink_to(target)
+        former = link.resolve()
         new.replace(link)
+        # nginx may be following the former link, and another process may be making the next.
+        for old in target.parent.glob("pages-*"):
+            with suppress(FileNotFoundError):
+                if old.name not in (former.name, target.name) and old.lstat().st_mtime < time.time() - _KEPT_S:
+                    old.unlink()

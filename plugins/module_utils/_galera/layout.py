@@ -39,6 +39,9 @@ IMPORT_USER = "ha_web_import"
 STAGING = "ha_web_staging_"
 # Where web servers claim scheduled tasks, as a user of the same name.
 SCHEDULER_DATABASE = "ha_web_scheduler"
+# The same for PHP's sessions.
+SESSIONS_DATABASE = "ha_web_sessions"
+NOT_BACKED_UP = (SCHEDULER_DATABASE, SESSIONS_DATABASE)
 # Backups are made as this user. A dump has the routines only if it can read their table.
 BACKUP_USER, ROUTINES = "ha_web_backup", "mysql.proc"
 SYSTEM_DATABASES = ("mysql", "sys", "performance_schema", "information_schema")

@@ -26,6 +26,12 @@ _INCONSISTENT = (
 _SYSTEM = ", ".join(f"'{name}'" for name in layout.SYSTEM_DATABASES)
 
 
+def _memory() -> int:
+    """A container has less than its machine."""
+    physical, limit = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE"), text("/sys/fs/cgroup/memory.max")
+    return min(physical, int(limit)) if limit.strip().isdigit() else physical
+
+
 def text(path: str) -> str:
     with suppress(FileNotFoundError):
         return Path(path).read_text(encoding="utf-8", errors="replace")
@@ -52,7 +58,7 @@ def disk() -> dict[str, Any]:
     folders = [one.name.replace("@002d", "-") for one in Path(layout.DATA).glob("[!.#]*") if one.is_dir()]
     return {
         "debian": int(next(iter(re.findall(r'(?m)^VERSION_ID="(\d+)', text("/etc/os-release"))), 99)),
-        "memory_mib": os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") >> 20,
+        "memory_mib": _memory() >> 20,
         "vip": json.loads(text(layout.MEMBER) or "{}").get("vip", ""),
         "own_directory": _own_directory(),
         "managed": os.path.exists(layout.MEMBER),

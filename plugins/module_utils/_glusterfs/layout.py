@@ -10,6 +10,10 @@ COPIES = 3
 MANAGEMENT_PORT = 24007
 # The first and the last. GlusterFS' own range is that of outgoing connections too, which no filter can tell apart.
 BRICK_PORTS = (24100, 24299)
+# Where a host tells which bricks have missed writes.
+PENDING_PORT = 24099
+# Holds a link to each brick of this host that has missed none.
+LOCAL_READS = "/run/ha-web-local-reads"
 # By it the collection knows its volumes.
 PREFIX = "ha-web-"
 WORKING_DIRECTORY = "/var/lib/glusterd"
@@ -25,6 +29,10 @@ _PEERS = uuid.UUID("0b7d3c0e-51f6-4c52-8a47-3a3f6de6f0b1")
 def volume_of(share: str) -> str:
     """GlusterFS takes no dots."""
     return PREFIX + share.replace(".", "_")
+
+
+def local_copy(mount_point: str) -> str:
+    return f"{LOCAL_READS}/{mount_point.replace('/', '%')}"
 
 
 def peer_id(address: str) -> str:

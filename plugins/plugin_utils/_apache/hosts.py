@@ -25,10 +25,12 @@ MPM = {
     "min_spare_threads": 25,
     "max_spare_threads": 75,
     "threads_per_child": 25,
-    "max_request_workers": 150,
+    "max_request_workers": 300,
     "max_connections_per_child": 0,
 }
 LOOPBACK = "127.0.0.1"
+# Where the connections of ha-web-queue come from.
+QUEUE_SOURCE = "127.0.80.80"
 # Variables of ports on the loopback that are no virtual host of the user's.
 OWN_PORTS = ("status_port", "tls_port")
 # Where WordPress and Drupal keep what their visitors send.
@@ -54,10 +56,11 @@ _Pools = Mapping[str, Mapping[str, Any]] | None
 class VirtualHost:
     """One virtual host; php_socket is empty where it has no PHP.
 
-    Four fields are internal, and for the virtual hosts of applications. With root_scripts_only, no script runs that
+    Five fields are internal, and for the virtual hosts of applications. With root_scripts_only, no script runs that
     somebody else owns. access_only has the folders, by URL, in which an .htaccess can only say who gets in.
     htaccess has those that the application names for that; nginx serves none of their files.
-    With in_release, that holds for each folder below the document root too.
+    With in_release, that holds for each folder below the document root too. cached has the folders whose
+    files nginx may cache, each with the folders above it.
     """
 
     name: str
@@ -83,6 +86,7 @@ class VirtualHost:
     access_only: Mapping[str, str] = field(default_factory=dict)
     htaccess: Sequence[str] = ()
     in_release: bool = False
+    cached: Mapping[str, Sequence[str]] = field(default_factory=dict)
 
     @property
     def endpoint(self) -> str:
@@ -344,21 +348,31 @@ def _raw(entry: Entry) -> list[str]:
     return []
 
 
+def _mpm_defaults(given: Mapping[str, Any]) -> dict[str, int]:
+    """One process, unless the user shapes them. A full one stalls and closes its connections while others are idle."""
+    if {*given} - {"max_request_workers"}:
+        return MPM
+    workers = max(1, whole(given.get("max_request_workers")) or MPM["max_request_workers"])
+    spare = {"min_spare_threads": min(workers, MPM["min_spare_threads"]), "max_spare_threads": 2 * workers}
+    return {**MPM, **spare, "start_servers": 1, "threads_per_child": workers}
+
+
 def mpm(value: Any) -> dict[str, int]:
     """The workers, with defaults; server_limit leaves room for those that still finish after a reload."""
     given = value if isinstance(value, dict) else {}
-    numbers = {key: whole(given.get(key, default)) or 0 for key, default in MPM.items()}
+    numbers = {key: whole(given.get(key, default)) or 0 for key, default in _mpm_defaults(given).items()}
     servers = -(-numbers["max_request_workers"] // max(numbers["threads_per_child"], 1))
-    return {**numbers, "server_limit": servers * 2}
+    return {**numbers, "server_limit": max(servers * 2, 8)}
 
 
 def _mpm(problems: Problems, value: Any, pools: _Pools) -> None:
     if not isinstance(value, dict):
-        problems.add("apache_mpm", "not a mapping.", "Write {max_request_workers: 300}.")
+        problems.add("apache_mpm", "not a mapping.", "Write {max_request_workers: 600}.")
         return
     entry = Entry(problems, "apache_mpm", value, tuple(MPM))
     numbers = {
-        key: entry.integer(key, (0 if key == "max_connections_per_child" else 1, 20000), MPM[key]) for key in MPM
+        key: entry.integer(key, (0 if key == "max_connections_per_child" else 1, 20000), default)
+        for key, default in _mpm_defaults(value).items()
     }
     workers, threads = numbers["max_request_workers"], numbers["threads_per_child"]
     if workers % threads:

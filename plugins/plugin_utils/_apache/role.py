@@ -16,12 +16,24 @@ from ...module_utils._application.model import Application
 from ...module_utils._htaccess.dumps import DUMPS
 from ...module_utils._htaccess.rewrites import GUARDS_ALL, GUARDS_SOME
 from ...module_utils._problems import Problem, report
-from .._application import derived, users
-from .._fields import whole
+from .._application import derived, uploads, users
+from .._fields import named, whole
 from .._inventory import plain
 from .._role import Role
 from . import access
-from .hosts import LOOPBACK, OWN_PORTS, VirtualHost, endpoint, mpm, occupied, places, read, taken, with_htaccess
+from .hosts import (
+    LOOPBACK,
+    OWN_PORTS,
+    QUEUE_SOURCE,
+    VirtualHost,
+    endpoint,
+    mpm,
+    occupied,
+    places,
+    read,
+    taken,
+    with_htaccess,
+)
 
 # What the module htaccess_info is given: not env and the like, which may hold secrets.
 _SEARCHED = (
@@ -77,7 +89,14 @@ def _read(role: Role) -> tuple[dict[str, Any], list[VirtualHost], list[Problem]]
     hosts, problems = read(values)
     applications = {one.name: one for one in role.applications}
     hosts = [_guarded(host, applications[host.name]) if host.name in applications else host for host in hosts]
+    hosts = [_cached(role, host, applications[host.name]) if host.name in applications else host for host in hosts]
     return values, hosts, problems
+
+
+def _cached(role: Role, host: VirtualHost, application: Application) -> VirtualHost:
+    root = host.document_root
+    folders = uploads.fast(application, named(role["virtual_hosts"], host.name), role["allow_override"])
+    return replace(host, cached={root + one.url: [root + url for url in one.above] for one in folders})
 
 
 def _guarded(host: VirtualHost, application: Application) -> VirtualHost:
@@ -137,6 +156,8 @@ def _configuration(values: Mapping[str, Any], hosts: Sequence[VirtualHost]) -> d
     return {
         "listen": list(dict.fromkeys(one for listed in endpoints for one in listed)),
         "over_tls": over_tls,
+        "queue_source": QUEUE_SOURCE,
+        "cached_depth": uploads.DEPTH,
         "dumps": DUMPS,
         "guards": {"all": GUARDS_ALL, "some": GUARDS_SOME},
         "virtual_hosts": [

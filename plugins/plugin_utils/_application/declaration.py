@@ -24,7 +24,7 @@ KEYS = (
     *("once", "once_back", "once_timeout", "hold", "warm", "keep", "tls", "sessions", "database"),
     *("writable", "shared_files", "links", "each", "install", "administrator", "title", "url", "settings", "secrets"),
     *("private", "access", "htaccess", "extensions", "upload_size", "cache", "login_cookies", "uncached", "revalidate"),
-    *("published", "vary_headers", "vary_cookies"),
+    *("published", "vary_headers", "vary_cookies", "ignored_cookies", "ignored_parameters", "fast_uploads"),
     *("user", "uid", "tasks", "workers"),
 )
 _INSIDE = re.compile(r"((?!\.{1,2}/)[A-Za-z0-9_.-]+/)+")
@@ -37,11 +37,14 @@ _TIME = re.compile(r"[1-9][0-9]{0,5}[smhd]?")
 _EXTENSION = re.compile(r"[a-z0-9][a-z0-9_.+-]*")
 _COOKIE = re.compile(r"[A-Za-z0-9_.*-]+")
 _ONE_COOKIE = re.compile(r"[A-Za-z0-9_.-]+")
+_IGNORED = re.compile(r"(?!\*+$)[A-Za-z0-9_.*-]+")
 _HEADER = re.compile(r"[A-Za-z0-9-]+")
 _LINE = re.compile(r"[^\x00-\x1f]+")
 _LOGIN = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*")
 _EMAIL = re.compile(r"(?a)\w[\w.+'-]*@[\w-]+(\.[\w-]+)+")
 _LONGEST_NAME = 100
+# Each list becomes one word of nginx.conf, which may have 4,096 characters.
+_LONGEST_LIST = 1000
 _REF = re.compile(r"\w[\w./+@-]*")
 _GIT = re.compile(r"[a-z+]+://.+|[\w.-]+@[\w.-]+:.+|.+\.git/?")
 # In https://a:1/b@c/d the server is a or c. A guess could send a password to the wrong one.
@@ -124,11 +127,19 @@ def _application(name: str, entry: Entry) -> Application:
         login_cookies=entry.words("login_cookies", _COOKIE, "the name of a cookie", "Write session, or user_*."),
         vary_headers=entry.words("vary_headers", _HEADER, "the name of a header", "Write CF-IPCountry."),
         vary_cookies=entry.words("vary_cookies", _ONE_COOKIE, "the name of one cookie", "Write currency, without *."),
+        ignored_cookies=entry.words("ignored_cookies", _IGNORED, "the name of a cookie", "Write consent, or stats_*."),
+        ignored_parameters=entry.words("ignored_parameters", _IGNORED, "a parameter's name", "Write ref, or ad_*."),
+        fast_uploads=entry.boolean("fast_uploads", True) if "fast_uploads" in entry else None,
         uncached=_urls(entry, "uncached"),
         tasks=tasks(entry.problems, f"{entry.item}, tasks", entry.get("tasks")),
         workers=workers(entry.problems, f"{entry.item}, workers", entry.get("workers")),
     )
     _check_paths(entry, one)
+    for key in ("ignored_cookies", "ignored_parameters"):
+        if len(" ".join(getattr(one, key))) > _LONGEST_LIST:
+            entry.problem(f"{key} has more than {_LONGEST_LIST} characters.", "Join names by a pattern: stats_*.")
+    if not one.shared and any(f"${{{settings.PURGE}}}" in str(given.get(key)) for key in ("files", "settings")):
+        entry.problem(f"${{{settings.PURGE}}} is a file in a shared folder, and it has none.", "Write shared: [purge].")
     if (one.tasks or one.workers) and len(name) > _LONGEST_NAME:
         entry.problem(f"its name has more than {_LONGEST_NAME} characters, too many for tasks.", "Shorten it.")
     return _configured(entry, one, given)

@@ -21,7 +21,7 @@ _FOLDERS = ("shared", "local", "writable", "shared_files")
 # An application adds to these. Any other key replaces the kind's.
 _ADDED = (
     *(*_FOLDERS, "private", "published", "htaccess", "secrets", "extensions"),
-    *("login_cookies", "vary_headers", "vary_cookies", "uncached"),
+    *("login_cookies", "vary_headers", "vary_cookies", "uncached", "ignored_cookies", "ignored_parameters"),
 )
 _MERGED = ("files", "links", "settings")
 # Its entry changes the keys of the kind's with the same name.

@@ -15,7 +15,7 @@ from .._php.pools import SHARED_SESSIONS
 from .._role import Role
 from . import users
 from .derived import guarded, placed, session_store, with_database
-from .settings import URL
+from .settings import PURGE, URL
 
 
 def configure(role: Role) -> dict[str, Any]:
@@ -52,6 +52,7 @@ def configured(role: Role, applications: Sequence[Application]) -> list[Applicat
     urls = {name: str(one["url"]) for name, one in role.topology.get("applications", {}).items()}
     found = [placed(one, hosts, pools, mounts) for one in applications]
     found = [replace(x, url=urls[x.name]).filled({URL: urls[x.name]}) if x.name in urls else x for x in found]
+    found = [one.filled({PURGE: one.purge_file}) for one in found]
     secret = role.variable("__mariadb_secrets", {}).get("secret")
     return [with_database(one, role.topology["database"]["vip"], secret) for one in found] if secret else found
 

@@ -12,6 +12,7 @@ from .._fields import Entry, quote_name
 
 MARKER = "${HA_WEB_SETTINGS}"
 URL = "HA_WEB_URL"
+PURGE = "HA_WEB_PURGE"
 DATABASE = ("DB_HOST", "DB_NAME", "DB_USER", "DB_PASSWORD")
 NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_]*")
 _TITLE = "${HA_WEB_TITLE}"
@@ -40,7 +41,7 @@ def written(
         for name, value in values.items():
             if not php and isinstance(value, (list, dict)):
                 entry.problem(f"settings {name} is a list or a mapping, which {path} cannot hold.", "Write a text.")
-            quoted = _php(value) if php else _dotenv(value, [URL, *DATABASE, *secrets])
+            quoted = _php(value) if php else _dotenv(value, [URL, PURGE, *DATABASE, *secrets])
             lines.append(form.replace("{name}", name).replace("{value}", quoted))
         found[path] = files[path].replace(MARKER, "\n".join(lines))
     return found

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
-from ...module_utils._galera.layout import SCHEDULER_DATABASE
+from ...module_utils._galera.layout import NOT_BACKED_UP
 from ...module_utils._problems import Problem, report
 from .._fields import quote
 from .._role import Role
@@ -49,7 +49,7 @@ def _of_restore(role: Role, what: str) -> Iterator[Problem]:
         return
     if what == "restore_site" and into is not None:
         yield Problem("restore_into", "is for a database or a folder.", "Remove it.")
-    declared = [one["name"] for one in role.topology["database"]["databases"] if one["name"] != SCHEDULER_DATABASE]
+    declared = [one["name"] for one in role.topology["database"]["databases"] if one["name"] not in NOT_BACKED_UP]
     given = what if into is None else "restore_into"
     if what == "restore_database" and str(role.variable(given)) not in declared:
         remedy = f"Put the backup into one with -e restore_into=NAME. Declared are: {names(declared or ['none'])}."

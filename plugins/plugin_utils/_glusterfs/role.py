@@ -10,6 +10,7 @@ from typing import Any
 from ...module_utils._application.model import is_below
 from ...module_utils._glusterfs import layout
 from ...module_utils._problems import report
+from .._application import uploads
 from .._fields import Entry, Problems
 from .._role import Role
 from .._topology.storage.declared import ABSOLUTE, PATH
@@ -45,6 +46,9 @@ def configure(
         "problems": audit.problems(audited, _wanted(hosts, shares, reserve)) if audited else [],
         "management_port": layout.MANAGEMENT_PORT,
         "brick_ports": list(layout.BRICK_PORTS),
+        "pending_port": layout.PENDING_PORT,
+        "local_reads": layout.LOCAL_READS,
+        "read_locally": _read_locally(role),
         "prefix": layout.PREFIX,
         "working_directory": layout.WORKING_DIRECTORY,
         "saved_directory": layout.SAVED_DIRECTORY,
@@ -57,6 +61,17 @@ def check_cluster(role: Role, problems: Problems) -> None:
     if len({str(role.hostvars[host].get("glusterfs_disk_reserve")) for host in hosts if host in role.hostvars}) > 1:
         remedy = "Set it once, for the group replicated_storage."
         problems.add("glusterfs_disk_reserve", "differs between the hosts, and is a setting of their volumes.", remedy)
+
+
+def _read_locally(role: Role) -> list[str]:
+    """VOLUME:MOUNT-POINT:LINK for each share whose files nginx may read from the brick."""
+    mounts = [one for one in role.node.get("mounts", ()) if one["replicated"]]
+    shares = {folder.share for one in role.applications for folder in uploads.folders(one)} if mounts else ()
+    return [
+        f"{layout.volume_of(one['name'])}:{one['path']}:{layout.local_copy(one['path'])}"
+        for one in mounts
+        if one["name"] in shares
+    ]
 
 
 def _lost_shares(role: Role, traces: signs.Traces) -> str:

@@ -18,7 +18,7 @@ from . import audit, secrets
 from .accounts import derived_password, password_hash, read_schemas, read_users
 from .operations import recovery, switchover
 from .plan import Cluster
-from .settings import buffer_pool_mib, settings
+from .settings import for_cluster, settings
 
 PATHS = {
     **{name.lower(): getattr(layout, name) for name in ("DATA", "SOCKET", "FOLDER", "RUN", "MEMBER", "FILTER")},
@@ -49,12 +49,12 @@ def configure(
     vip = problems.literal("mariadb_vip", role["vip"]) if role["vip"] else ""
     peers = list(filter(None, [*members.values(), vip]))
     users = [*_users(problems, role, secret), _member_user(secret, peers)]
-    pool_mib = buffer_pool_mib(memory_mib, "web" in role.node.get("tiers", ()))
+    sized = for_cluster(role.topology, memory_mib, "web" in role.node.get("tiers", ()))
     found = {
         "paths": PATHS,
         "ports": [layout.CLIENT_PORT, *layout.MEMBER_PORTS],
         "voters": voters,
-        "settings": settings(problems, role, role.host, members.get(role.host, ""), pool_mib),
+        "settings": settings(problems, role, role.host, members.get(role.host, ""), sized),
         "databases": [asdict(one) for one in read_schemas(problems, "mariadb_databases", role["databases"]).values()],
         # JSON, so that the module can hide it as one secret.
         "users": json.dumps(users),

@@ -8,8 +8,9 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ...module_utils._galera.layout import DATA, PROVIDER, SECRETS
+from ...module_utils._galera.layout import DATA, PROVIDER, SECRETS, SESSIONS_DATABASE
 from .._fields import Problems, escaped, quote_name
+from .._sizing import buffer_pool_mib, database_connections
 
 CLUSTER_NAME = "ha_web"
 _NAME = re.compile(r"[a-z][a-z0-9_]*")
@@ -29,12 +30,18 @@ _REFUSED_OPTIONS = {
     **dict.fromkeys(("pc.bootstrap", "pc.ignore_sb", "pc.ignore_quorum", "pc.weight"), _UNSAFE),
     **dict.fromkeys(("socket.ssl", "socket.ssl_key", "socket.ssl_cert", "socket.ssl_ca", "socket.dynamic"), _OURS),
 }
-_POOL_STEP_MIB = 128
 
 
-def buffer_pool_mib(memory_mib: int, shared: bool) -> int:
-    """Half of the host's memory, or a quarter beside PHP. In steps, so that a new kernel restarts no member."""
-    return max(1, memory_mib // (4 if shared else 2) // _POOL_STEP_MIB) * _POOL_STEP_MIB
+def for_cluster(topology: Mapping[str, Any], memory_mib: int, beside_php: bool) -> dict[str, str]:
+    """Return the settings that depend on the host and on the applications."""
+    found = {
+        "innodb_buffer_pool_size": f"{buffer_pool_mib(memory_mib, beside_php)}M",
+        "max_connections": str(database_connections(topology)),
+    }
+    if any(one["name"] == SESSIONS_DATABASE for one in topology.get("database", {}).get("databases", ())):
+        # The sessions that a dead web server has locked are free after 10 s.
+        found |= {"tcp_keepalive_time": "4", "tcp_keepalive_interval": "2", "tcp_keepalive_probes": "3"}
+    return found
 
 
 def transport(problems: Problems, timeout: Any, key: str, certificate: str) -> dict[str, str]:
@@ -59,7 +66,9 @@ def joined(options: Mapping[str, str]) -> str:
     return ";".join(f"{name}={value}" for name, value in options.items())
 
 
-def settings(problems: Problems, role: Mapping[str, Any], host: str, address: str, pool_mib: int) -> dict[str, str]:
+def settings(
+    problems: Problems, role: Mapping[str, Any], host: str, address: str, sized: Mapping[str, str]
+) -> dict[str, str]:
     """Return the lines of the option file, their values as it must have them."""
     options = transport(problems, role["suspect_timeout"], SECRETS["key"], SECRETS["certificate"])
     options |= _given(problems, "mariadb_galera_options", role["galera_options"], _OPTION, _REFUSED_OPTIONS)
@@ -67,8 +76,7 @@ def settings(problems: Problems, role: Mapping[str, Any], host: str, address: st
         "datadir": DATA,
         "bind_address": "0.0.0.0",
         "skip_name_resolve": "ON",
-        "innodb_buffer_pool_size": f"{pool_mib}M",
-        "max_connections": "500",
+        **sized,
         "max_allowed_packet": "64M",
         # A session that turned it off alone would create a wide table that the others refuse, and be voted out.
         "innodb_strict_mode": "OFF",

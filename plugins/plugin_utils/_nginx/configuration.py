@@ -14,9 +14,10 @@ from dataclasses import replace
 from typing import Any
 
 from ...module_utils._acme_paths import CERTIFICATES, file_name
+from ...module_utils._application.model import Application
 from ...module_utils._htaccess.dumps import DUMPS
 from ...module_utils._track_paths import share_away
-from . import applications, headers
+from . import applications, headers, page_cache, uploads
 from .fields import text
 from .files import EVERYTHING, Left, left_to_apache, passes_to_apache
 from .model import CHALLENGES, HEALTH, Action, Declaration, Pool, Route, Settings, Site
@@ -180,8 +181,10 @@ class Builder:
             lines += applications.maintenance(served.application, self._headers(site))
         if raw and self._is_application(site):
             lines += applications.htaccess(
-                [one.expression for one in self._left(site) if one != Left(EVERYTHING, site.pool)]
+                [one.expression for one in self._left(site) if one != Left(EVERYTHING, site.pool)], self._uploads(site)
             )
+        if raw and self._cached(site):
+            lines += page_cache.report(site.settings.raw)
         if raw and headers.set_by(site.settings.raw):
             lines += headers.checked(self.declared, site.settings.raw)
         lines.append(f"if (-e {self._hidden(site)}) {{ return 404; }}")
@@ -259,6 +262,9 @@ class Builder:
         else:
             files += ["index index.html;", "try_files $uri $uri/ =404;"]
             passing = [*limits, "return 404;"]
+        yield from self._page_cache(site)
+        for number, folder in enumerate(self._uploads(site)):
+            yield from self._upload_locations(number, folder, site, limits)
         if not site.routes:
             for one, lines in by_apache:
                 yield _location(_quoted(one.expression.replace("~", "~ ", 1)), lines, _WHY[one.pool])
@@ -287,17 +293,35 @@ class Builder:
     def _by_apache(self, left: Left, site: Site, limits: list[str]) -> list[str]:
         # Pages, which expire when the application says so, are there only where everything is.
         own = site.settings.expires if left.path != EVERYTHING else ""
-        # Else a missing file would be a 404, which caches and search engines believe.
-        away = [f"if (-e {share_away(left.mount_point)}) {{ return 503; }}"] if left.mount_point else []
         passing = self._pages(site) if left == Left(EVERYTHING, site.pool) else self._pass(left.pool, site.settings)
-        return [*away, *limits, *self._expires(own), *passing]
+        return [*_unless_away(left.mount_point), *limits, *self._expires(own), *passing]
+
+    def _upload_locations(
+        self, number: int, folder: uploads.Uploads, site: Site, limits: list[str]
+    ) -> Iterator[dict[str, Any]]:
+        match = f"@uploads_{number}" if site.routes else f"~ {text(folder.expression[1:])}"
+        common = [*limits, *self._expires(site.settings.expires)]
+        if folder.brick:
+            lines = ["root $local_root;", "disable_symlinks on from=$local_root;", "open_file_cache off;"]
+            lines += ["gzip_static off;", f"try_files {applications.BELOW_HTACCESS}$local_uri @mount_{number};"]
+            yield _location(match, [*common, *lines], "From this host's brick, while that is up to date.")
+            match = f"@mount_{number}"
+        passing = self._pass(STORAGE, replace(site.settings, cache=None))
+        lines = [*_unless_away(folder.mount_point), *common, *passing, *uploads.CACHING]
+        yield _location(match, [*lines, *self._headers(site, cached=True)], _WHY[STORAGE])
 
     def _pages(self, site: Site) -> list[str]:
-        served = self.declared.values["applications"].get(site.name)
-        if not (served and served.application.cache):
-            return self._pass(site.pool, site.settings)
-        caching = [*applications.cached(self.declared, served.application), *self._headers(site, cached=True)]
-        return [*self._pass(site.pool, site.settings), *caching]
+        if application := self._cached(site):
+            return page_cache.choose(self.declared, application, site.settings.raw)
+        return self._pass(site.pool, site.settings)
+
+    def _page_cache(self, site: Site) -> Iterator[dict[str, Any]]:
+        if application := self._cached(site):
+            # With allow_override, files come this way too.
+            common = self._expires() if Left(EVERYTHING, site.pool) in self._left(site) else []
+            common += self._headers(site, cached=True)
+            yield _location("@cached_page", [*page_cache.LOOKUP, *common])
+            yield _location("@page", [*self._pass(site.pool, site.settings), *page_cache.fetch(application), *common])
 
     def _route(self, name: str, label: str, route: Route, site: Site) -> dict[str, Any]:
         own, outer = route.settings, site.settings
@@ -373,7 +397,8 @@ class Builder:
         """Add the maps that choose among all locations of a site; return the variable of the first."""
         rest = f"${name}_rest"
         first = self._chain(name, routes, rest)
-        entries = [[text(one.expression), f"apache_{number}"] for number, one in enumerate(self._left(site))]
+        entries = [[text(one.expression), f"uploads_{number}"] for number, one in enumerate(self._uploads(site))]
+        entries += [[text(one.expression), f"apache_{number}"] for number, one in enumerate(self._left(site))]
         entries += [[text(SCRIPT), "pool"], [text(f"~*{DUMPS}"), "pool"]]
         self.maps.append(_map("$uri", rest, entries, "files", f"{site.item}, what no route takes"))
         return first
@@ -397,6 +422,15 @@ class Builder:
 
     def _is_application(self, site: Site) -> bool:
         return site.name in self.declared.values["applications"] and passes_to_apache(self.declared, site)
+
+    def _uploads(self, site: Site) -> list[uploads.Uploads]:
+        served = self.declared.values["applications"].get(site.name)
+        usual = self._is_application(site) and site.root == served.application.document_root
+        return served.uploads if usual and STORAGE in self.pools else []
+
+    def _cached(self, site: Site) -> Application | None:
+        served = self.declared.values["applications"].get(site.name)
+        return served.application if site.pool and served and served.application.cache else None
 
     def _hidden(self, site: Site) -> str:
         """The variable of the hidden file that a request is for, empty where Apache must look."""
@@ -440,6 +474,11 @@ class Builder:
         if line not in self.zones:
             self.zones.append(line)
         return name
+
+
+def _unless_away(mount_point: str) -> list[str]:
+    """Else a missing file would be a 404, which caches and search engines believe."""
+    return [f"if (-e {share_away(mount_point)}) {{ return 503; }}"] if mount_point else []
 
 
 def _https(ports: list[int]) -> str:

@@ -38,6 +38,8 @@ DEFAULTS: dict[str, Any] = {
     # Internal too: the applications by their sites' names, and the mount point of each folder in shares.
     "applications": {},
     "mount_points": {},
+    # And whether Apache takes the connections of ha-web-queue.
+    "queue": False,
 }
 PROTOCOLS = ("TLSv1.2", "TLSv1.3")
 LEVELS = ("error", "warn", "notice", "info", "crit", "debug")

@@ -9,8 +9,8 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ...module_utils._acme_paths import NGINX_VARIABLES
-from . import headers
-from .applications import cache_maps, htaccess_maps
+from . import headers, page_cache, uploads
+from .applications import htaccess_maps
 from .fields import block
 from .model import Declaration
 
@@ -67,7 +67,9 @@ def general(declared: Declaration, zones: list[str]) -> Iterator[str]:
         yield from ("", *htaccess_maps())
     cached = [one for one in values["applications"].values() if one.application.cache]
     if cached or any(one.cache for one in settings):
-        yield from ("", *_cache(declared), *(cache_maps(cached) if cached else ()))
+        yield from ("", *_cache(declared), *(page_cache.maps(cached) if cached else ()))
+    if any(one.uploads for one in values["applications"].values()):
+        yield from ("", *uploads.cache(values["cache_size"]))
     if zones:
         yield from ("", "limit_req_status 429;", *zones)
     if any(one.connections for one in settings):
@@ -173,7 +175,8 @@ def _cache(declared: Declaration) -> Iterator[str]:
     # A reload takes another path only with another size of the zone: up to 0.5.0 they were /var/cache/nginx and 10m.
     yield f"proxy_cache_path /var/cache/ha-web-nginx levels=1:2 keys_zone=ha_web:12m max_size={size} inactive=1d"
     yield "    use_temp_path=off;"
-    yield headers.key("$forwarded_proto$proxy_host$named_host$request_uri", *headers.url_claims(declared))
+    key = headers.joined("$forwarded_proto$proxy_host$named_host$request_uri", *headers.url_claims(declared))
+    yield f"proxy_cache_key {key};"
     yield "proxy_cache_lock on;"
     yield "# Not while updating: an answer that is not stored replaces nothing, so a withdrawn page would stay."
     yield "proxy_cache_use_stale error timeout http_500 http_502 http_503 http_504;"

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from . import uploads
 from .fields import block, settings
 from .model import Declaration
 
@@ -48,15 +49,14 @@ def checked(declared: Declaration, raw: Sequence[str]) -> list[str]:
 
     Of a header that varies a page and comes twice, the pool gets what the cache's key has.
     """
-    varying = [name for one in declared.values["applications"].values() for name in one.application.vary_headers]
-    names = {name.lower(): name for name in (*varying, *_claims(declared))}
+    served = declared.values["applications"].values()
+    varying = [name for one in served for name in one.application.vary_headers]
+    values = {name: value(declared, name) or '""' for name in (*varying, *_claims(declared))}
+    values |= {"Cookie": "$passed_cookies"} if any(one.application.cache for one in served) else {}
+    values |= uploads.HEADER if any(one.uploads for one in served) else {}
     taken = {*map(str.lower, _OWN), *set_by(raw)}
-    nothing = '""'
-    return [
-        f"proxy_set_header {name} {value(declared, name) or nothing};"
-        for key, name in names.items()
-        if key not in taken
-    ]
+    names = {name.lower(): name for name in values}
+    return [f"proxy_set_header {name} {values[name]};" for key, name in names.items() if key not in taken]
 
 
 def set_by(raw: Sequence[str]) -> set[str]:
@@ -76,9 +76,9 @@ def url_claims(declared: Declaration) -> list[str]:
     return [*(value(declared, name) for name in _OF_THE_URL), "$forwarded_url"] if declared.trusted else []
 
 
-def key(*parts: str) -> str:
-    """Return the line of a cache's key. No header holds a line break, so none can pose as the next."""
-    return 'proxy_cache_key "' + r"\n".join(parts) + '";'
+def joined(*parts: str) -> str:
+    """Return a cache's key. No header holds a line break, so none can pose as the next."""
+    return '"' + r"\n".join(parts) + '"'
 
 
 def _claims(declared: Declaration) -> list[str]:

@@ -8,7 +8,7 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
-from .._fields import PORTS, REQUEST_TIME, Entry, Problems, entries, ip, quote
+from .._fields import PORTS, REQUEST_TIME, Entry, Problems, entries, ip, quote, whole
 from . import fields
 from .model import Pool, Server
 
@@ -22,6 +22,8 @@ APACHE = "nginx_apache_port"
 STORAGE = "apache_storage"
 # Of the name of a pool that is asked over TLS what came over TLS.
 TLS_TWIN = "_tls"
+# Where the requests of a pool wait for which Apache has no worker.
+QUEUE = "/run/ha-web-queue-{}.sock"
 BALANCES = ("round_robin", "least_conn", "ip_hash", "hash")
 # Not non_idempotent: a request that changes something is never sent twice.
 RETRIES = (
@@ -50,6 +52,26 @@ def read_pools(problems: Problems, values: Mapping[str, Any], address_of: Addres
     return [*ours, *found]
 
 
+def queue_places(values: Mapping[str, Any]) -> dict[str, int]:
+    """Return by pool how many requests ha-web-queue passes on at once. nginx fills the other places itself."""
+    most, ports = whole(values["apache_connections"]) or 0, 2 if whole(values["apache_tls_port"]) else 1
+    places = _places(most, values) if most and values["queue"] else {}
+    return {name: max(1, one - ports * _direct(one)) for name, one in places.items()}
+
+
+def _places(most: int, values: Mapping[str, Any]) -> dict[str, int]:
+    """Who waits for storage leaves room for pages, and both for health checks."""
+    for_storage = -(-most // 3)
+    return (
+        {"apache": max(for_storage, most - for_storage), STORAGE: for_storage} if values["shares"] else {"apache": most}
+    )
+
+
+def _direct(places: int) -> int:
+    """Few, since whoever gets one of these overtakes the queue."""
+    return -(-places // 6)
+
+
 def _of_apache(problems: Problems, values: Mapping[str, Any]) -> Iterator[tuple[str, str, dict[str, Any]]]:
     """Name, variable and keys of each pool that is Apache on this host."""
     plain = problems.integer("nginx_apache_port", "", values["apache_port"], PORTS, 8080)
@@ -58,15 +80,19 @@ def _of_apache(problems: Problems, values: Mapping[str, Any]) -> Iterator[tuple[
     most = problems.integer("nginx_apache_connections", "", values["apache_connections"], (0, 65535), 0)
     # PHP ends a request that takes too long, and Apache tells it 10 s later at the latest.
     time = problems.integer("ha_web_request_time", "", values["request_time"], REQUEST_TIME, 60)
-    patience = {"read_timeout": f"{time + 20}s" if time else "1d"}
-    for suffix, port in ("", plain), (TLS_TWIN, tls):
-        if port:
-            server = {"server": f"127.0.0.1:{port}", "max_conns": most}
-            yield f"apache{suffix}", f"nginx_apache{suffix}_port", {"servers": [server], **patience}
-            if values["shares"]:
-                # Who waits for storage leaves room for others.
-                waiting = {**server, "max_conns": -(-most // 2)}
-                yield f"{STORAGE}{suffix}", "nginx_shares", {"servers": [waiting], **patience}
+    patience = f"{time + 20}s" if time else "1d"
+    ports = {suffix: port for suffix, port in (("", plain), (TLS_TWIN, tls)) if port}
+    queued = queue_places(values)
+    for suffix, port in ports.items():
+        for name, places in _places(most, values).items():
+            server = {"server": f"127.0.0.1:{port}", "max_conns": places}
+            keys: dict[str, Any] = {"servers": [server], "read_timeout": patience}
+            if name in queued:
+                server |= {"max_conns": _direct(places), "max_fails": 0}
+                keys["servers"].append({"server": f"unix:{QUEUE.format(name)}", "max_fails": 0, "backup": True})
+                # The handshake of TLS and the request wait there too. What has timed out is not queued again.
+                keys |= {"connect_timeout": patience, "send_timeout": patience, "retry": ["error"]}
+            yield name + suffix, "nginx_shares" if name == STORAGE else f"nginx_apache{suffix}_port", keys
     # An Apache of somebody else, or of an earlier release, answers at its one port.
     servers: list[dict[str, Any]] = [{"server": f"127.0.0.1:{plain}", "max_fails": 0, "backup": bool(health)}]
     if health:

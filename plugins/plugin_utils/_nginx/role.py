@@ -4,17 +4,21 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
+from ...module_utils._application.model import Application, is_below
+from ...module_utils._glusterfs.layout import local_copy
 from ...module_utils._problems import Problem, report
 from .. import _certificates
+from .._apache.hosts import QUEUE_SOURCE
 from .._apache.role import virtual_hosts
-from .._application import derived
+from .._application import derived, uploads
 from .._certificates import Pair
-from .._fields import Problems
+from .._fields import Problems, named
 from .._inventory import inventory, plain
 from .._role import Role
 from .._topology.model import family
@@ -25,17 +29,24 @@ from .configuration import Builder
 from .doubts import checks, proxies, roots, routes
 from .layout import lines
 from .model import Declaration
+from .page_cache import LOCK_SOCKETS
+from .pools import QUEUE, STORAGE, queue_places
 from .sites import acme_sites, tls_ports
 from .transition import ports_in_transition, sites_in_transition
+from .uploads import Uploads
 
 Values = Mapping[str, Any]
 
 
 def configure(
-    role: Role, apache_has_tls: bool = False, http2_by_listen: bool = False, in_transition: bool = False
+    role: Role,
+    apache_has_tls: bool = False,
+    apache_has_queue: bool = False,
+    http2_by_listen: bool = False,
+    in_transition: bool = False,
 ) -> dict[str, Any]:
     """``in_transition``: the directors have not changed yet, so keep the ports that they still send to."""
-    values = _values(role)
+    values = _values(role) | {"queue": apache_has_queue}
     has_tls = any("tls" in site for site in _mappings(values["sites"]))
     if not (apache_has_tls and (has_tls or values["trusted_proxies"])):
         values["apache_tls_port"] = 0
@@ -48,6 +59,8 @@ def configure(
         "host_names": [(site.server_names or ["localhost"])[0] for site in declared.sites],
         "transition_pending": pending,
         "certificates": _files(pairs),
+        "queue": _queue(values),
+        "cache_lock": list(LOCK_SOCKETS) if any(one.cache for one in role.applications) else [],
         "acme": any(site.acme for site in declared.sites),
         **({} if errors else _configuration(declared, pairs, role.host, http2_by_listen)),
     }
@@ -111,10 +124,7 @@ def _values(role: Role) -> dict[str, Any]:
     size_declared = role.defines("ha_web_upload_size") or values["client_max_body_size"] != derived.USUAL_UPLOAD_SIZE
     return values | {
         "sites": derived.sites(values["sites"], role.applications, size_declared),
-        "applications": {
-            one.name: Served(one, [*derived.private(one), *one.htaccess, *derived.guarded(one, hosts)])
-            for one in role.applications
-        },
+        "applications": {one.name: _served(role, apache, one) for one in role.applications},
         "mount_points": derived.mount_points(role.node.get("mounts", []), role.applications),
         "listeners": _listeners(role),
         "tls_checks": [{"port": one.port, "host": one.host} for one in health_checks(role) if one.tls],
@@ -123,6 +133,33 @@ def _values(role: Role) -> dict[str, Any]:
         "apache_aliases": {url: folder for one in aliases for url, folder in one.items()},
         "shares": derived.stored(shares, role.applications) if isinstance(shares, list) else shares,
         "local_folders": derived.local([], role.applications),
+    }
+
+
+def _served(role: Role, apache: Role, one: Application) -> Served:
+    guarded = [*derived.private(one), *one.htaccess, *derived.guarded(one, apache["virtual_hosts"])]
+    listed = role.get("apache_files")
+    paths = [
+        re.sub("/+", "/", str(path)).rstrip("/") for path in guarded + (listed if isinstance(listed, list) else [])
+    ]
+    mounts = {mount.get("name"): mount for mount in role.node.get("mounts", [])}
+    has_bricks = role.host in role.topology.get("replicated_storage", {}).get("hosts", ())
+    found = []
+    for folder in uploads.fast(one, named(apache["virtual_hosts"], one.name), apache["allow_override"]):
+        if (mount := mounts.get(folder.share)) and not any(is_below(folder.url, path) for path in paths):
+            brick = local_copy(mount["path"]) if has_bricks and mount["replicated"] else ""
+            found.append(Uploads(folder, mount["path"], brick, [x for x in paths if is_below(x, folder.url)]))
+    return Served(one, guarded, found)
+
+
+def _queue(values: Values) -> dict[str, list[Any]]:
+    """It has both sockets even without shares: to add one would take a restart."""
+    if not (places := queue_places(values)):
+        return {}
+    pools, ports = ("apache", STORAGE), (values["apache_port"], values["apache_tls_port"])
+    return {
+        "sockets": [QUEUE.format(name) for name in pools],
+        "arguments": [QUEUE_SOURCE, *ports, *(places.get(name, 1) for name in pools)],
     }
 
 

@@ -15,12 +15,15 @@ from urllib.parse import quote as encode
 from ...module_utils._problems import Problem
 from ...module_utils._users import WEB_USER
 from .._fields import CORRECT, PORTS, REQUEST_TIME, Entry, Problems, entries, escaped, quote, quote_name, whole
+from .._sizing import USUAL_WORKERS
 
 PING_PATH = "/health"
 SOCKET = "/run/php/ha-web-{name}.sock"
 LOG = "/var/log/ha-web-php-{name}.{kind}.log"
 LOCAL_SESSIONS = "/var/lib/php/ha-web-sessions"
 SHARED_SESSIONS = "/srv/ha-web/shared/sessions"
+# The handler of sessions in the database, and a script for each pool that starts it.
+DATABASE_SESSIONS = "/etc/ha-web-php-sessions"
 # Of the role eaccelerator: the functions, and what has a pool load them.
 EACCELERATOR = "/usr/local/share/ha-web/eaccelerator"
 EACCELERATOR_POOLS = "/etc/ha-web-eaccelerator"
@@ -35,6 +38,7 @@ POOL_KEYS = (
 SESSION_KEYS = {
     "files": ("store", "lifetime", "path"),
     "shared": ("store", "lifetime", "path"),
+    "database": ("store", "lifetime", "path", "lock_wait"),
     "memcached": ("store", "lifetime", "servers", "timeout", "lock_wait"),
     "redis": ("store", "lifetime", "server", "user", "password", "database", "timeout", "lock_wait"),
 }
@@ -145,6 +149,10 @@ def read(values: Mapping[str, Any]) -> tuple[list[Pool], list[Problem]]:
     if not isinstance(extensions, list) or not all(isinstance(one, str) for one in extensions):
         problems.add("php_extensions", "not a list of names.", "Write [mysql, redis].")
     return pools, problems.found
+
+
+def store_of(sessions: Any) -> str:
+    return _sessions(Problems(), sessions).store
 
 
 def unknown_packages(wanted: Sequence[str], known: Collection[str], version: str) -> Iterator[Problem]:
@@ -287,7 +295,7 @@ def _pool(entry: Entry, name: str, sessions: Sessions, time: int, slow: int) -> 
 def _manager(entry: Entry) -> tuple[int, dict[str, str]]:
     """How many workers, and the directives of the process manager."""
     kind = entry.choice("pm", tuple(PM_KEYS), "dynamic")
-    children = entry.integer("max_children", (1, 100_000), 16)
+    children = entry.integer("max_children", (1, 100_000), USUAL_WORKERS)
     for other, keys in PM_KEYS.items():
         for key in keys:
             if other != kind and key in entry:
@@ -317,7 +325,7 @@ def _manager(entry: Entry) -> tuple[int, dict[str, str]]:
 def _php(entry: Entry, name: str, sessions: Sessions, path: str, terminate: int) -> dict[str, str]:
     """The environment and the settings of PHP. What the user writes wins over the sessions' settings."""
     prefix = entry.match("sessions_of", re.compile(r"[\w.-]+"), "the name of a pool", CORRECT, name)
-    session = _session_settings(sessions, prefix, path, terminate)
+    session = _session_settings(sessions, name, prefix, path, terminate)
     values = {f"php_value[{key}]": escaped(value) for key, value in session.items()}
     for key, pattern in (("env", _VARIABLE), ("php_value", _SETTING), ("php_admin_value", _SETTING)):
         for setting, value in entry.mapping(key).items():
@@ -344,6 +352,7 @@ def _php(entry: Entry, name: str, sessions: Sessions, path: str, terminate: int)
     directories = [_absolute(entry, "open_basedir", one) for one in entry.items("open_basedir")]
     if directories:
         directories += [path] if path else []
+        directories += [DATABASE_SESSIONS, f"{sessions.path}/{name}"] if sessions.store == "database" else []
         directories += [EACCELERATOR, EACCELERATOR_POOLS] if entry.boolean("eaccelerator_api", False) else []
         values["php_admin_value[open_basedir]"] = escaped(":".join(directories))
     return values
@@ -448,7 +457,7 @@ def _session_minutes(directives: Mapping[str, str]) -> int:
     return max(1, int(seconds) // 60) if seconds.isdigit() and seconds != "1440" else 1440
 
 
-def _session_settings(sessions: Sessions, pool: str, path: str, terminate: int) -> dict[str, str]:
+def _session_settings(sessions: Sessions, name: str, pool: str, path: str, terminate: int) -> dict[str, str]:
     """The settings of php.ini that put a pool's sessions where they belong. Pools do not see each other's."""
     common = {"session.gc_maxlifetime": str(sessions.lifetime)}
     if path:
@@ -456,6 +465,10 @@ def _session_settings(sessions: Sessions, pool: str, path: str, terminate: int) 
         # request many seconds, so the role has a timer of its own for it.
         collection = {"session.gc_probability": str(int(sessions.store == "files")), "session.gc_divisor": "1000"}
         return {"session.save_handler": "files", "session.save_path": path, **common, **collection}
+    if sessions.store == "database":
+        # The handler takes over the sessions that it finds in this folder.
+        collection = {"session.gc_probability": "1", "session.gc_divisor": "1000"}
+        return {"session.save_path": f"{sessions.path}/{name}", **common, **collection}
     prefix = f"ha-web:{pool}:"
     if sessions.store == "memcached":
         # Each wait is twice the one before, up to a second: few of them, for a silent server costs its time at each.

@@ -13,24 +13,43 @@ from urllib.parse import urlsplit
 
 from ...module_utils._application.model import Application
 from ...module_utils._problems import Problem, report
+from .. import _sizing
+from .._apache.hosts import mpm
 from .._application import derived, users
 from .._fields import Problems, whole
 from .._inventory import plain
 from .._role import Role
-from .pools import OBSOLETE, ini, read, unknown_packages
+from . import database_sessions
+from .pools import DATABASE_SESSIONS, OBSOLETE, PM_KEYS, ini, read, store_of, unknown_packages
 
 # What tasks may show of a pool: its directives can hold secrets.
 _IDENTITY = ("user", "uid", "group", "gid", "session_path")
+_OF_STORES = {"redis": "redis", "memcached": "memcached", "database": "mysql"}
 
 
 def configure(
-    role: Role, version: str = "", available: Sequence[str] = (), former_users: bool = True
+    role: Role,
+    version: str = "",
+    available: Sequence[str] = (),
+    former_users: bool = True,
+    hardware: Sequence[str] = (),
 ) -> dict[str, Any]:
-    """``version`` is that of PHP on the host, ``available`` the names of apt's PHP packages."""
+    """``version`` is that of PHP on the host, ``available`` the names of apt's PHP packages.
+
+    ``hardware`` is its cores and its memory in MiB.
+    """
     values = variables(role, former_users)
+    cores, memory = map(int, hardware or (0, 0))
+    opcache = _sizing.opcache_mib(memory, len(role.applications))
+    if memory and isinstance(values["pools"], list):
+        values["pools"] = _with_workers(
+            role, values["pools"], cores, _sizing.workers_of_host(memory, opcache, role.node)
+        )
     pools, problems = read(values)
     sessions = values["sessions"] if isinstance(values["sessions"], dict) else {}
-    store = sessions.get("store", "files")
+    store = store_of(sessions)
+    in_database = pools if store == "database" else []
+    problems += database_sessions.problems(values, in_database)
     packages = _packages(values["extensions"], version, store)
     problems += unknown_packages(packages, available, version)
     problems += users.conflicts(role["pools"], role.variable("apache_virtual_hosts"), role.applications)
@@ -39,7 +58,10 @@ def configure(
         # msmtp is in every Debian.
         "packages": [*packages, "msmtp"] if role.defines("ha_web_mail_relay") else packages,
         "settings": values["settings"],
+        "opcache_mib": opcache,
         "store": store,
+        "session_folder": DATABASE_SESSIONS,
+        "session_scripts": list(database_sessions.scripts(role, values, in_database)),
         "own_users": sorted({one.user for one in _with_former_users(role) if one.uid}),
         "releases": {one.folder("").rstrip("/"): _release_settings(one) for one in role.applications},
         "uses_database": _uses_database(role),
@@ -84,6 +106,8 @@ def variables(role: Role, former_users: bool = True) -> dict[str, Any]:
         }
     applications = _with_former_users(role) if former_users else role.applications
     values["pools"] = users.pools(values["pools"], role.variable("apache_virtual_hosts"), applications)
+    if store_of(values["sessions"]) == "database" and isinstance(values["pools"], list):
+        values |= database_sessions.variables(values, [one["path"] for one in role.node.get("mounts", ())])
     extensions = derived.extensions(values["extensions"], role.applications)
     mounts_glusterfs = any(one["type"] == "glusterfs" for one in role.node.get("mounts", ()))
     return {**values, "extensions": extensions, "mounts_glusterfs": mounts_glusterfs}
@@ -105,6 +129,22 @@ def php_pools(values: Mapping[str, Any]) -> list[dict[str, Any]]:
 
 def php_settings(settings: Mapping[str, Any]) -> dict[str, str]:
     return {name: ini(value) for name, value in plain(settings).items()}
+
+
+def _with_workers(role: Role, pools: list[Any], cores: int, fitting: int) -> list[Any]:
+    """Pools that give no number of workers share the memory that the others leave, and half of Apache's workers."""
+
+    def is_open(pool: Any) -> bool:
+        return isinstance(pool, dict) and all(pool.get(key) is None for key in ("max_children", *PM_KEYS["dynamic"]))
+
+    # Without the pools of former users, which go in the same run.
+    lasting = [one for one in variables(role, former_users=False)["pools"] if isinstance(one, dict)]
+    taken = sum(whole(one.get("max_children")) or _sizing.USUAL_WORKERS for one in lasting if not is_open(one))
+    sharing = max(1, sum(map(is_open, lasting)))
+    of_apache = (mpm(role.variable("apache_mpm"))["max_request_workers"] // 2 - taken) // sharing
+    useful = _sizing.workers_of_pool(cores, max(1, len(lasting)), role.node, role.topology)
+    workers = min((fitting - taken) // sharing, useful, max(_sizing.USUAL_WORKERS, of_apache))
+    return [{**one, "max_children": max(_sizing.FEWEST_WORKERS, workers)} if is_open(one) else one for one in pools]
 
 
 def _with_former_users(role: Role) -> list[Application]:
@@ -132,7 +172,7 @@ def _errors(defined: Iterable[str], problems: Sequence[Problem]) -> str:
 
 def _packages(extensions: Any, version: str, store: str) -> list[str]:
     names = ["cli", "fpm", "opcache", *map(str, extensions if isinstance(extensions, list) else [])]
-    names += [store] if store in ("redis", "memcached") else []
+    names += [_OF_STORES[store]] if store in _OF_STORES else []
     return list(dict.fromkeys(one if one.startswith("php") else f"php{version}-{one}" for one in names))
 
 

@@ -21,7 +21,8 @@ from . import declaration
 
 def configure(role: Role) -> dict[str, Any]:
     """``settings`` is JSON for the programs on the node, and holds secrets."""
-    applications = [one for one in configured(role, role.applications) if one.tasks or one.workers]
+    purged = [one.name for one in role.applications if one.cache and one.shared]
+    applications = [x for x in configured(role, role.applications) if x.tasks or x.workers or x.name in purged]
     listed = role.variable(declaration.VARIABLE) or []
     own = declaration.tasks(Problems(), declaration.VARIABLE, listed, with_user=True) + scheduled_tasks(role)
     secret = role.variable("__mariadb_secrets", {}).get("secret", "")
@@ -46,7 +47,7 @@ def configure(role: Role) -> dict[str, Any]:
             for number in range(worker["processes"])
         },
     }
-    return {"errors": "", "settings": json.dumps(settings, indent=1)}
+    return {"errors": "", "purged": purged, "settings": json.dumps(settings, indent=1)}
 
 
 def _without_own_secrets(one: Application) -> dict[str, Any]:

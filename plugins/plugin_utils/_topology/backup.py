@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from ...module_utils._application.model import is_below
-from ...module_utils._galera.layout import BACKUP_USER, SCHEDULER_DATABASE
+from ...module_utils._galera.layout import BACKUP_USER, NOT_BACKED_UP
 from .._backup.declaration import VARIABLE, Declared, read
 from .._fields import Problems, quote_name
 from .._suggestions import meant
@@ -68,7 +68,7 @@ def derive(topology: Topology, declared: Declaration) -> None:
 
 
 def _databases(declared: Declaration) -> list[str]:
-    return [one.name for one in declared.database.schemas.values() if one.name != SCHEDULER_DATABASE]
+    return [one.name for one in declared.database.schemas.values() if one.name not in NOT_BACKED_UP]
 
 
 def _shares(declared: Declaration, backup: Declared) -> list[str]:

@@ -35,7 +35,7 @@ TIERS = {
             "web",
             "Web servers",
             ["nfs", "php", "apache", "nginx", "eaccelerator", "realserver"],
-            ["php*-fpm", "apache2", "nginx", "ha-web-scheduler"],
+            ["php*-fpm", "apache2", "nginx", "ha-web-scheduler", "ha-web-cache-lock", "ha-web-purge"],
             {"nginx": 9113, "apache": 9117, "opcache": 9145},
         ),
         # No group of the inventory: virtual services name these hosts.
@@ -52,7 +52,7 @@ TIERS = {
             "replicated_storage",
             "Replicated storage",
             ["glusterfs"],
-            ["glusterd", "ha-web-glusterfs-watcher"],
+            ["glusterd", "ha-web-glusterfs-watcher", "ha-web-local-reads"],
         ),
         Tier("monitor", "monitor", "Monitor", []),
     )

@@ -37,7 +37,7 @@ __apache_access_directives:
    <RequireNone, <Files, <FilesMatch, <Limit, <LimitExcept, <IfModule, <IfVersion]
 
 __apache_health_path: /health
-__apache_trusted: "{{ ['127.0.0.1', '::1'] + apache_trusted_proxies }}"
+__apache_trusted: "{{ ['127.0.0.1', '::1', __apache_config.queue_source] + apache_trusted_proxies }}"
 
 # For the other entry points. preflight.yml replaces it with a fact, so that a run computes it once.
 __apache_config: "{{ lookup('lvs.ha_web.role', 'apache') }}"

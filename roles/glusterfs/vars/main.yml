@@ -10,6 +10,10 @@ __glusterfs_steps:
       restarts: ha-web-glusterfs-watcher
     - template: {src: watcher.service.j2, dest: /etc/systemd/system/ha-web-glusterfs-watcher.service}
       restarts: ha-web-glusterfs-watcher
+    - copy: {src: local_reads.py, dest: "{{ __glusterfs_local_reads }}", mode: "0755"}
+      restarts: ha-web-local-reads
+    - template: {src: local-reads.service.j2, dest: /etc/systemd/system/ha-web-local-reads.service}
+      restarts: ha-web-local-reads
     - template: {src: bricks.service.j2, dest: /etc/systemd/system/ha-web-glusterfs-bricks.service}
     - template: {src: glusterd.conf.j2, dest: /etc/systemd/system/glusterd.service.d/ha-web.conf}
       restarts: glusterd
@@ -23,7 +27,7 @@ __glusterfs_steps:
       status: nft list table inet ha_web_glusterfs
   run:
     - systemd_service: {name: "{item}", state: started, enabled: true}
-      each: [ha-web-glusterfs-bricks, glusterd, ha-web-glusterfs-watcher]
+      each: [ha-web-glusterfs-bricks, glusterd, ha-web-glusterfs-watcher, ha-web-local-reads]
 __glusterfs_role:
   name: glusterfs
   owns: [/etc/ha-web-glusterfs]
@@ -31,6 +35,7 @@ __glusterfs_role:
 
 __glusterfs_config: "{{ lookup('lvs.ha_web.role', 'glusterfs') }}"
 __glusterfs_watcher: /usr/local/lib/ha-web/watch-glusterfs
+__glusterfs_local_reads: /usr/local/lib/ha-web/local-reads
 __glusterfs_filter: /etc/ha-web-glusterfs/filter.nft
 __glusterfs_address: "{{ ha_web_topology.replicated_storage.hosts[inventory_hostname] }}"
 __glusterfs_leads: "{{ inventory_hostname == __glusterfs_plan.leader }}"

@@ -139,6 +139,11 @@ groups:
         for: 15s
         labels: {severity: warning}
         annotations: *words
+      - alert: HaWebOpcacheFull
+        expr: max without (text, remedy) (ha_web_finding{code="opcache_full"})
+        for: 30s
+        labels: {severity: warning}
+        annotations: *words
       - alert: HaWebTaskFailed
         expr: max without (text, remedy) (ha_web_finding{code="task_failed"})
         for: 15s

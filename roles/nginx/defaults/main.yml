@@ -8,7 +8,7 @@ nginx_document_root: "{{ ha_web_document_root | default('/var/www/html') }}"
 nginx_apache_port: "{{ apache_port | default(8080) }}"
 nginx_apache_tls_port: "{{ apache_tls_port | default(8087) }}"
 nginx_apache_health_port: "{{ apache_status_port | default(8088) }}"
-nginx_apache_connections: "{{ ((apache_mpm | default({})).max_request_workers | default(150) | int * 0.9) | int
+nginx_apache_connections: "{{ ((apache_mpm | default({})).max_request_workers | default(300) | int * 0.9) | int
   if ha_web_topology is defined else 0 }}"
 nginx_extra_ports: []
 nginx_served_by: true

@@ -17,6 +17,23 @@ __nginx_steps:
     each: "{{ __nginx_config.certificates }}"
     secret: true
     read_by: nginx
+  - file: {path: /usr/local/lib/ha-web, state: directory}
+  # It runs only while requests wait, so nothing restarts it.
+  - copy: {src: request_queue.py, dest: /usr/local/lib/ha-web/request-queue}
+    present: "{{ __nginx_config.queue is truthy }}"
+  - template: {src: "queue.{item}.j2", dest: "/etc/systemd/system/ha-web-queue.{item}"}
+    each: [socket, service]
+    present: "{{ __nginx_config.queue is truthy }}"
+  - systemd_service: {name: ha-web-queue.socket, state: started, enabled: true}
+    present: "{{ __nginx_config.queue is truthy }}"
+  - copy: {src: cache_lock.py, dest: /usr/local/lib/ha-web/cache-lock}
+    present: "{{ __nginx_config.cache_lock is truthy }}"
+    restarts: ha-web-cache-lock
+  - template: {src: cache-lock.service.j2, dest: /etc/systemd/system/ha-web-cache-lock.service}
+    present: "{{ __nginx_config.cache_lock is truthy }}"
+    restarts: ha-web-cache-lock
+  - systemd_service: {name: ha-web-cache-lock, state: started, enabled: true}
+    present: "{{ __nginx_config.cache_lock is truthy }}"
   - template: {src: nginx.conf.j2, dest: /etc/nginx/nginx.conf, validate: "{{ __nginx_validate }}"}
     read_by: nginx
   - systemd_service: {name: nginx, state: started, enabled: true}
@@ -25,7 +42,7 @@ __nginx_role:
   name: nginx
   marks: [/etc/nginx/ha-web.d]
   replaces: [/etc/nginx/tls/*]
-  owns: [/var/cache/ha-web-nginx, /var/lib/nginx/ha-web-*]
+  owns: [/var/cache/ha-web-nginx, /var/cache/ha-web-uploads, /var/lib/nginx/ha-web-*]
 
 # nginx reports a line number in a temporary file. So also print that line, and the variable that it comes from: the
 # last line before it that begins with #:. The check creates missing logs, so it gets the daemon's umask.

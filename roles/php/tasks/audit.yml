@@ -4,6 +4,10 @@
 - name: Read PHP's version
   ansible.builtin.import_tasks: version.yml
 
+- name: Load the secrets of sessions in the database
+  ansible.builtin.include_tasks: secrets.yml
+  when: __php_config.store == 'database'
+
 - name: Audit PHP-FPM
   lvs.ha_web.ensure:
     steps: "{{ __php_steps.values() | flatten }}"

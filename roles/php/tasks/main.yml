@@ -8,6 +8,10 @@
   ansible.builtin.include_tasks: check_slow_logs.yml
   when: __php_config.slow_logs_on_glusterfs is truthy
 
+- name: Load the secrets of sessions in the database
+  ansible.builtin.include_tasks: database_sessions.yml
+  when: __php_config.store == 'database'
+
 - name: Install PHP-FPM, and create the users of the pools
   lvs.ha_web.ensure:
     role: "{{ __php_role | lvs.ha_web.footprint(__php_steps) }}"

@@ -11,7 +11,7 @@
 
 - name: Compute PHP's configuration
   ansible.builtin.set_fact:
-    __php_config: "{{ lookup('lvs.ha_web.role', 'php', version=__php_version) }}"
+    __php_config: "{{ lookup('lvs.ha_web.role', 'php', version=__php_version, hardware=__php_hardware) }}"
   no_log: true
 
 - name: List the available PHP packages

@@ -1,13 +1,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# The one that is installed, or else the distribution's: other archives only add newer ones.
-- name: Read the host's version of PHP
+# The version that is installed, or else the distribution's: other archives only add newer ones.
+- name: Read the host's cores, memory and version of PHP
   lvs.ha_web.sh:
     cmd: |
+      nproc
+      read -r _ memory _ </proc/meminfo
+      # A container has less than its machine.
+      test -e /sys/fs/cgroup/memory.max && read -r limit </sys/fs/cgroup/memory.max && test "$limit" != max &&
+        memory=$((limit / 1024 < memory ? limit / 1024 : memory))
+      echo $((memory / 1024))
       set -- /usr/sbin/php-fpm[0-9]*
       if test $# = 1 && test -x "$1"; then echo "${1##*fpm}"; else
         apt-cache madison php-fpm | sed --quiet --regexp-extended '$s/^[^|]*[|] *[0-9]+:([0-9]+[.][0-9]+).*/\1/p'
       fi
   register: __php_of_host
-  when: php_version | string | length == 0

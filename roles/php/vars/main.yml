@@ -32,6 +32,16 @@ __php_steps:
         mode: "0700"
       each: "{{ __php_config.identities }}"
       when: "{{ __php_config.store == 'files' }}"
+    # They stay when the store changes: PHP-FPM needs them until its reload.
+    - file: {path: "{{ __php_config.session_folder }}", state: directory}
+      when: "{{ __php_config.store == 'database' }}"
+    - copy: {src: DatabaseSessions.php, dest: "{{ __php_config.session_folder }}/DatabaseSessions.php"}
+      when: "{{ __php_config.store == 'database' }}"
+      read_by: "{{ __php_service_name }}"
+    - template: {src: database-sessions.php.j2, dest: "{item[path]}", group: "{item[group]}", mode: "0640"}
+      each: "{{ __php_config.session_scripts }}"
+      secret: true
+      read_by: "{{ __php_service_name }}"
     - template:
         src: php-fpm.conf.j2
         dest: "{{ __php_directory }}/php-fpm.conf"
@@ -62,7 +72,8 @@ __php_steps:
       watch: "{{ __php_directory }}"
 __php_role: {name: php, owns: [/var/log/ha-web-php-*.log*, /var/lib/php/ha-web-sessions, "{{ __php_temporary }}"]}
 
-__php_version: "{{ php_version | string or __php_of_host.stdout }}"
+__php_version: "{{ php_version | string or __php_of_host.stdout_lines[2:] | join }}"
+__php_hardware: "{{ __php_of_host.stdout_lines[:2] if __php_of_host is defined else [] }}"
 __php_command: /usr/bin/php{{ __php_version }}
 __php_daemon: /usr/sbin/php-fpm{{ __php_version }}
 __php_directory: /etc/php/{{ __php_version }}/fpm
@@ -78,7 +89,7 @@ __php_sockets_now: "{{ dict(group=None, mode=None) if __php_has_own_users
   and (__reload_later | default(false) or __application_former_pools is defined) else __php_sockets }}"
 
 # For the other entry points. preflight.yml replaces it with a fact, so that a run computes it once.
-__php_config: "{{ lookup('lvs.ha_web.role', 'php', version=__php_version) }}"
+__php_config: "{{ lookup('lvs.ha_web.role', 'php', version=__php_version, hardware=__php_hardware) }}"
 
 # php_settings overrides these. All pools share one OPcache: with several users it must check who may read a script.
 # When a link is switched to another release, it must not serve the scripts of the old one.
@@ -88,9 +99,9 @@ __php_settings:
   session.cookie_httponly: true
   session.cookie_samesite: Lax
   opcache.enable: true
-  opcache.memory_consumption: 128
-  opcache.interned_strings_buffer: 16
-  opcache.max_accelerated_files: 10000
+  opcache.memory_consumption: "{{ __php_config.opcache_mib }}"
+  opcache.interned_strings_buffer: "{{ __php_config.opcache_mib // 8 }}"
+  opcache.max_accelerated_files: "{{ __php_config.opcache_mib // 128 * 10000 }}"
   opcache.revalidate_path: true
   realpath_cache_ttl: 2
   opcache.validate_permission: "{{ __php_config.pools | map(attribute='user') | unique | length > 1 }}"

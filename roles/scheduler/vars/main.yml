@@ -12,7 +12,8 @@ __scheduler_steps:
   - copy: {src: "{{ role_path }}/../exporter/files/textfile.py", dest: "{{ __scheduler_programs }}/textfile.py"}
     restarts: ha-web-scheduler
   - copy: {src: "{{ role_path }}/../../plugins/module_utils/{item}", dest: "{{ __scheduler_shared }}/{item}"}
-    each: [_atomic_write.py, _application/live.py, _application/model.py, _application/secret.py]
+    each: [_atomic_write.py, _application/live.py, _application/model.py, _application/page_cache.py,
+           _application/secret.py]
     restarts: ha-web-scheduler
   - file: {path: "{{ __scheduler_settings | dirname }}", state: directory, mode: "0700"}
   - template:
@@ -27,6 +28,11 @@ __scheduler_steps:
     each: [ha-web-task@.service, ha-web-worker@.service, ha-web-scheduler.service]
     restarts: ha-web-scheduler
   - systemd_service: {name: ha-web-scheduler, state: started, enabled: true}
+  - template: {src: ha-web-purge.service.j2, dest: /etc/systemd/system/ha-web-purge.service}
+    present: "{{ __scheduler_purges }}"
+    restarts: ha-web-purge
+  - systemd_service: {name: ha-web-purge, state: started, enabled: true}
+    present: "{{ __scheduler_purges }}"
 __scheduler_role:
   name: scheduler
   owns:
@@ -36,6 +42,7 @@ __scheduler_role:
     - /run/ha-web-scheduler
 
 __scheduler_has_database: "{{ ha_web_topology.database.members | length > 0 }}"
+__scheduler_purges: "{{ lookup('lvs.ha_web.role', 'scheduler').purged is truthy }}"
 __scheduler_settings: /etc/ha-web-scheduler/settings.json
 __scheduler_programs: /usr/lib/ha-web-scheduler
 __scheduler_shared: "{{ __scheduler_programs }}/ansible_collections/lvs/ha_web/plugins/module_utils"

@@ -29,7 +29,7 @@ ln -s /opt/python*/python* /usr/local/bin
 _NO_TESTS_COLLECTED = 5  # pytest's exit code
 # Which ask programs of the distribution; all others the kernel, which is the same.
 _DIFFERENT = ("adopted", "firewall", "keepalived", "keepalived_globals")
-_ALIKE = ("application", "exposure", "keepalived_urls", "nginx", "page_digest", "php", "proxies", "users")
+_ALIKE = ("application", "exposure", "keepalived_urls", "nginx", "page_digest", "php", "proxies", "traffic", "users")
 _OF_THE_RELEASE = [f"tests/integration/test_{name}.py" for name in (_DIFFERENT + _ALIKE if SOAK else _DIFFERENT)]
 
 
@@ -37,6 +37,7 @@ def _files(release: str) -> dict[str, Path]:
     """Return what the container gets, by the path it has there."""
     parts = (
         *("galaxy.yml", "meta", "plugins", "pyproject.toml", "roles/eaccelerator/files", "roles/exporter/files"),
+        *("roles/glusterfs/files", "roles/nginx/files"),
         *("tests/integration", "tests/php", "tests/unit/support/ipvs_tables.py"),
         *("tests/lab/__init__.py", "tests/lab/reproduce.py"),
     )

@@ -14,7 +14,7 @@ from ..engine import engine
 from ..faults import hosts
 from ..measure.database import Database
 from ..measure.people import UPLOADS, Habits, People, first_upload
-from ..measure.storage import Storage
+from ..measure.storage import WITHOUT_GEOREPLICATION, Storage
 from ..settings import REPO
 from ..tools import applications
 from . import clusters
@@ -29,8 +29,6 @@ _PEOPLE = {
     "upload": ("the editor uploads a file", 10),
 }
 _INDENT = " " * 6
-# glusterd calls it some dozen times at each start: 8 s of the processor that all nodes share.
-_WITHOUT_GEOREPLICATION = "rm --force /usr/lib*/glusterfs/gsyncd /usr/lib/*/glusterfs/gsyncd"
 
 
 def up() -> None:
@@ -47,7 +45,7 @@ def up() -> None:
         applications.archive("wordpress")
         cluster = clusters.create(found, clusters.WORDPRESS, detail)
         for host in cluster.web:
-            cluster.run(host, _WITHOUT_GEOREPLICATION)
+            cluster.run(host, WITHOUT_GEOREPLICATION)
         detail(" ".join(cluster.nodes))
     address = url(found, cluster)
     with steps.step("deploy") as detail, first_page(address, "the proof"):

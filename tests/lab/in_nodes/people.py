@@ -8,6 +8,8 @@
     people.py count ADDRESS NAME TIMES   raises both counters of count.php so often, from six threads; prints the values
     people.py queue ADDRESS TIMES        so many requests at once hold a session for 1 s each; prints the values
     people.py fill ADDRESS TIMES         so many posts and uploads; prints the editor's cookies and the uploads
+    people.py login ADDRESS              prints the editor's cookies and nonce
+    people.py uploads ADDRESS LOGIN TIMES AT-ONCE   with what login has printed; prints the uploads
     people.py again ADDRESS PRINTED      with what fill has printed: is still logged in, and gets all uploads
 
 The editor logs in once. Requests do not wait for each other.
@@ -47,7 +49,7 @@ class Browser:
     def __init__(self, address: str, site: str = SITE) -> None:
         self._address, self._site = address, site
         self.cookies: dict[str, str] = {}
-        self._nonce = ""
+        self.nonce = ""
 
     def ask(self, path: str, body: bytes | None = None, headers: dict[str, str] | None = None) -> bytes:
         connection = http.client.HTTPConnection(self._address, timeout=PATIENCE_S)
@@ -71,7 +73,7 @@ class Browser:
 
     def log_in(self) -> None:
         self.send("/wp-login.php", log=USER, pwd=PASSWORD)
-        self._nonce = self.ask("/wp-admin/admin-ajax.php?action=rest-nonce").decode()
+        self.nonce = self.ask("/wp-admin/admin-ajax.php?action=rest-nonce").decode()
 
     def read(self) -> str:
         if b"</html>" not in self.ask("/"):
@@ -100,9 +102,7 @@ class Browser:
         return str(int(self.ask(f"/count.php?{query}")))
 
     def _rest(self, what: str, content: bytes, headers: dict[str, str]) -> dict[str, str]:
-        return dict(
-            json.loads(self.ask(f"/?rest_route=/wp/v2/{what}", content, {"X-WP-Nonce": self._nonce, **headers}))
-        )
+        return dict(json.loads(self.ask(f"/?rest_route=/wp/v2/{what}", content, {"X-WP-Nonce": self.nonce, **headers})))
 
 
 def install(address: str) -> None:
@@ -180,6 +180,19 @@ def fill(address: str, times: str) -> None:
     print(json.dumps({"cookies": editor.cookies, "uploads": uploads}))
 
 
+def login(address: str) -> None:
+    editor = Browser(address)
+    editor.log_in()
+    print(json.dumps([editor.cookies, editor.nonce]))
+
+
+def uploads(address: str, printed: str, times: str, at_once: str) -> None:
+    editor = Browser(address)
+    editor.cookies, editor.nonce = json.loads(printed)
+    with ThreadPoolExecutor(int(at_once)) as pool:
+        print(*pool.map(editor.upload, [os.urandom(8).hex() for _one in range(int(times))]), sep="\n")
+
+
 def again(address: str, printed: str) -> None:
     editor, known = Browser(address), json.loads(printed)
     editor.cookies = known["cookies"]
@@ -189,5 +202,5 @@ def again(address: str, printed: str) -> None:
 
 
 if __name__ == "__main__":
-    commands: tuple[Callable[..., None], ...] = (install, first, use, count, queue, fill, again)
+    commands: tuple[Callable[..., None], ...] = (install, first, use, count, queue, fill, login, uploads, again)
     {one.__name__: one for one in commands}[sys.argv[1]](*sys.argv[2:])

@@ -11,6 +11,8 @@ from ..cluster import Cluster
 from ..report import LabError, wait_for
 
 BRICKS = "/srv/ha-web/bricks"
+# glusterd calls it some dozen times at each start: 8 s of the processor that all nodes share.
+WITHOUT_GEOREPLICATION = "rm --force /usr/lib*/glusterfs/gsyncd /usr/lib/*/glusterfs/gsyncd"
 _LOOK = (
     "cat /run/ha-web-glusterfs/status.json; echo;"
     " ss --no-header --tcp --numeric state established '( sport >= :24100 and sport <= :24299 )' | wc --lines"

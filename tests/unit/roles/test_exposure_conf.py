@@ -140,6 +140,29 @@ USERS = {
     "php_pools": [{"name": "www", "max_children": 1}, {"name": "lara", "user": "lara", "max_children": 1}],
     "apache_virtual_hosts": [{"name": "lara", "php_pool": "lara"}],
 }
+BLOG = {"front_controller": "/index.php", "shared": ["content/up"], "private": ["/content/up/private"]}
+CACHING = {"cache": True, "login_cookies": ["login"], "vary_cookies": ["currency"]}
+# All have the same share, and all but the last a brick.
+BLOGS = [
+    application("blog", **BLOG, **CACHING, ignored_cookies=["own_*"], ignored_parameters=["ref"]),
+    application("routed", **BLOG, cache="3s", login_cookies=["login"]),
+    application("raw", **BLOG),
+    application("nfs", **BLOG),
+]
+MOUNTS = [{"name": f"{x['name']}-content-up", "path": "/srv/traffic", "replicated": x != BLOGS[-1]} for x in BLOGS]
+TRAFFIC = {
+    "ha_web_topology": {
+        "nodes": {"web1": {"listeners": [], "mounts": MOUNTS}},
+        "replicated_storage": {"hosts": {"web1": "192.0.2.1"}},
+    },
+    "ha_web_applications": BLOGS,
+    "apache_mpm": {"max_request_workers": 20},
+    "apache_virtual_hosts": [{"name": "raw", "raw": ["<Files *.png>", "Require ip 127.0.0.2", "</Files>"]}],
+    "nginx_sites": [
+        {"name": "blog", "tls": TLS, "redirect": False},
+        {"name": "routed", "routes": [{"path": "/old", "redirect": "/new"}], "raw": ["access_log /dev/null;"]},
+    ],
+}
 VERIFYING = {"name": "api", "server_names": ["api.test"], "tls": TLS, "raw": ["ssl_verify_client on;"]}
 
 
@@ -149,6 +172,7 @@ def made() -> dict[str, dict[str, str]]:
         "exposure": INVENTORY,
         "overriding": OVERRIDING,
         "proxied": PROXIED,
+        "traffic": TRAFFIC,
         "users": USERS,
         "verifying": {"ha_web_topology": checked_over_tls("api.test"), "nginx_sites": [VERIFYING]},
     }
@@ -160,8 +184,9 @@ def made() -> dict[str, dict[str, str]]:
 @pytest.mark.parametrize(
     ("inventory", "name"),
     [
-        *product(["exposure", "overriding", "proxied"], ["apache2.conf", "nginx.conf"]),
+        *product(["exposure", "overriding", "proxied", "traffic"], ["apache2.conf", "nginx.conf"]),
         *product(["exposure", "overriding"], ["search.json"]),
+        *product(["traffic"], ["programs.json", "php-fpm.conf"]),
         *product(["users"], ["apache2.conf", "nginx.conf", "php-fpm.conf"]),
     ],
 )

@@ -34,7 +34,7 @@ def _templar(role: str, variables: dict[str, Any]) -> Templar:
 def files(variables: dict[str, Any]) -> dict[str, str]:
     variables = {**variables, "inventory_hostname": "web1", "hostvars": {"web1": variables}, "nginx_served_by": False}
     apache, nginx = _templar("apache", variables), _templar("nginx", variables)
-    lookup = "lookup('lvs.ha_web.role', 'nginx', http2_by_listen=true, apache_has_tls=true)"
+    lookup = "lookup('lvs.ha_web.role', 'nginx', http2_by_listen=true, apache_has_tls=true, apache_has_queue=true)"
     made = nginx.evaluate_expression(trust_as_template(lookup))
     if made["errors"]:
         return {"errors": made["errors"]}
@@ -43,6 +43,7 @@ def files(variables: dict[str, Any]) -> dict[str, str]:
         "php-fpm.conf": _templar("php", {**variables, "php_version": "8.2", "ha_web_topology": {}}).template(
             trust_as_template((REPO / "roles/php/templates/php-fpm.conf.j2").read_text())
         ),
+        "programs.json": json.dumps({name: made[name] for name in ("queue", "cache_lock")}, indent=2) + "\n",
         "nginx.conf": "\n".join(made["lines"]) + "\n",
         **{
             name: apache.template(trust_as_template(file.read_text()), escape_backslashes=False)

@@ -10,10 +10,11 @@ from contextlib import suppress
 from functools import partial
 from typing import Any
 
-from ....module_utils._galera.layout import CLIENT_PORT, MEMBER_PORTS, SCHEDULER_DATABASE, TRACK_FILE
+from ....module_utils._galera.layout import CLIENT_PORT, MEMBER_PORTS, SCHEDULER_DATABASE, SESSIONS_DATABASE, TRACK_FILE
 from ..._application.derived import database_doubts
 from ..._fields import Problems, ip, quote, with_port
 from ..._mariadb.accounts import ALL, Schema
+from ..._php.pools import store_of
 from ..declared.declaration import Declaration
 from ..declared.fields import names
 from ..declared.inventory import Reader, UnreadableError
@@ -66,8 +67,7 @@ def read(reader: Reader, declared: Declaration) -> None:
     database.schemas = noting(SCHEMAS, lambda value: schemas(found, value, needing))
     database.arbitrators = noting(ARBITRATOR, partial(_arbitrators, reader))
     database.users = list(users(found, shared(USERS), needing, reader.hosts))
-    if database.wanted and declared.scheduled:
-        own, item = SCHEDULER_DATABASE, "scheduled tasks"
+    for item, own in _own_databases(reader, declared):
         database.schemas[item] = Schema(own, "utf8mb4_bin")
         database.users.append(DeclaredUser(item, own, [own], [ALL], declared.web, []))
     declared.clients += [*database.members, *database.arbitrators, *(one for x in database.users for one in x.hosts)]
@@ -81,6 +81,15 @@ def read(reader: Reader, declared: Declaration) -> None:
     if not _unset(vip):
         _vip(reader, declared, vip)
         _router(reader, declared)
+
+
+def _own_databases(reader: Reader, declared: Declaration) -> Iterator[tuple[str, str]]:
+    """Yield what needs one, and its name. The role php reports a php_sessions that is wrong."""
+    if declared.database.wanted and declared.scheduled:
+        yield "scheduled tasks", SCHEDULER_DATABASE
+    with suppress(UnreadableError):
+        if any(store_of(reader.inventory.read(host, "php_sessions")) == "database" for host in declared.web):
+            yield "php_sessions", SESSIONS_DATABASE
 
 
 def _unset(value: Any) -> bool:

@@ -100,7 +100,7 @@ class Declaration:
     @property
     def scheduled(self) -> bool:
         """Whether the web servers need the scheduler."""
-        return bool(self.tasks) or any(one.workers for one in self.applications)
+        return bool(self.tasks) or any(one.workers or (one.cache and one.shared) for one in self.applications)
 
     @property
     def director_routers(self) -> list[DeclaredRouter]:

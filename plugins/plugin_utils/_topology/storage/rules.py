@@ -7,7 +7,7 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Iterator
 
-from ....module_utils._glusterfs.layout import BRICK_PORTS, COPIES, MANAGEMENT_PORT, volume_of
+from ....module_utils._glusterfs.layout import BRICK_PORTS, COPIES, MANAGEMENT_PORT, PENDING_PORT, volume_of
 from ....module_utils._problems import Problem
 from ..._fields import ip
 from ..declared.declaration import Declaration
@@ -61,7 +61,7 @@ def ports_of_replicated_storage_are_free(declared: Declaration) -> Iterator[Prob
         servers = [one for one in service.real_servers if one.name in declared.groups[REPLICATED]]
         hosts = [*(one.name for one in servers), *(x for x in declared.directors if x in declared.groups[REPLICATED])]
         used = {*service.ports, *(service.real_port(one, port) for one in servers for port in service.ports)}
-        taken = sorted(port for port in used if port == MANAGEMENT_PORT or BRICK_PORTS[0] <= port <= BRICK_PORTS[1])
+        taken = sorted(port for port in used if port == MANAGEMENT_PORT or PENDING_PORT <= port <= BRICK_PORTS[1])
         if hosts and taken:
             where = names(dict.fromkeys(hosts))
             yield Problem(service.item, f"port {taken[0]} is of replicated storage on {where}.", "Choose another.")

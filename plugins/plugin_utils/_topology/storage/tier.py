@@ -11,7 +11,7 @@ from itertools import product
 from typing import Any
 
 from ....module_utils._application.model import Application
-from ....module_utils._glusterfs.layout import BRICK_PORTS, MANAGEMENT_PORT
+from ....module_utils._glusterfs.layout import BRICK_PORTS, MANAGEMENT_PORT, PENDING_PORT
 from ....module_utils._users import HTTPD_GID
 from ..._application import derived as applications
 from ..._fields import Problems, named
@@ -39,6 +39,7 @@ def read(reader: Reader, declared: Declaration) -> None:
     declared.share_root = root
     declared.shares = list(read_shares(found, shares, root, declared.groups, reader.hosts))
     declared.shares = [_of_its_user(found, share, wanted, named(shares, share.name)) for share in declared.shares]
+    declared.shares = [_for_uploads(share, wanted) for share in declared.shares]
     declared.clients += [client for share in declared.shares for client in share.clients]
     if hosts and any(inventory.has(host, "ha_web_applications") for host in declared.web):
         declared.sessions_declared = True
@@ -65,6 +66,14 @@ def _of_its_user(
     return replace(share, owner=str(one.uid), group=str(HTTPD_GID), mode=f"2{share.mode[1:]}")
 
 
+def _for_uploads(share: DeclaredShare, wanted: Sequence[Application]) -> DeclaredShare:
+    """WordPress lists a folder at each upload, and GlusterFS would fetch the attributes of all its files."""
+    public = any(share.name == one.share(path) and one.is_public(path) for one in wanted for path in one.shared)
+    if public and (share.replicated or share.type == "glusterfs"):
+        return replace(share, mount_options=["use-readdirp=no", *share.mount_options])
+    return share
+
+
 def _pools(inventory: Inventory, declared: Declaration) -> list[Any]:
     """PHP's pools on the web servers that leave the place of sessions to the applications."""
     pools: list[Any] = []
@@ -88,7 +97,7 @@ def open_ports(found: dict[str, Openings], declared: Declaration) -> None:
                 found[client].add("storage", share.name, family(share.server), protocol, port, sources=share.external)
     hosts = replicas(declared)
     sources = [*hosts.values(), *(client for volume in volumes(declared) for client in volume.clients)]
-    for host, ports in product(hosts, (str(MANAGEMENT_PORT), "-".join(map(str, BRICK_PORTS)))):
+    for host, ports in product(hosts, (str(MANAGEMENT_PORT), f"{PENDING_PORT}-{BRICK_PORTS[1]}")):
         found[host].add("storage", REPLICATED, "ipv4", "tcp", ports, sources=sources, destinations=[hosts[host]])
 
 

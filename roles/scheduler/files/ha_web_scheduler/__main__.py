@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""python3 -m ha_web_scheduler daemon | task INSTANCE | worker INSTANCE | check FILE"""
+"""python3 -m ha_web_scheduler daemon | purge | task INSTANCE | worker INSTANCE | check FILE"""
 
 from __future__ import annotations
 

@@ -47,9 +47,9 @@ class Situation(NamedTuple):
     sites: dict[str, Site]
     state: dict[str, Any]
 
-    def seen(self, node: str) -> Seen:
-        """Return what a node's node exporter has said."""
-        return self.scrapes.get((node, "node"), NOTHING)
+    def seen(self, node: str, exporter: str = "node") -> Seen:
+        """Return what a node's exporter has said."""
+        return self.scrapes.get((node, exporter), NOTHING)
 
 
 def silent(node: str) -> dict[str, str]:

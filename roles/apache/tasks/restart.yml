@@ -1,0 +1,12 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+# A reload keeps the ThreadLimit of the start, and Apache makes do with more processes.
+- name: Restart Apache if it is to have more threads in a process  # noqa: command-instead-of-module
+  ansible.builtin.shell:
+    cmd: |
+      wanted=$(awk '$1 == "ThreadsPerChild" {print $2}' /etc/apache2/apache2.conf)
+      ps -C apache2 -o nlwp= | awk -v wanted="$wanted" '$1 > wanted {found = 1} END {exit !found}' && exit
+      systemctl restart apache2 && echo restarted
+  register: __apache_restart
+  changed_when: __apache_restart.stdout == 'restarted'
