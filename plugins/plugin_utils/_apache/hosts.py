@@ -362,12 +362,12 @@ def mpm(value: Any) -> dict[str, int]:
     given = value if isinstance(value, dict) else {}
     numbers = {key: whole(given.get(key, default)) or 0 for key, default in _mpm_defaults(given).items()}
     servers = -(-numbers["max_request_workers"] // max(numbers["threads_per_child"], 1))
-    return {**numbers, "server_limit": max(servers * 2, 8)}
+    return {**numbers, "server_limit": servers * 2 if servers > 1 else 8}
 
 
 def _mpm(problems: Problems, value: Any, pools: _Pools) -> None:
     if not isinstance(value, dict):
-        problems.add("apache_mpm", "not a mapping.", "Write {max_request_workers: 600}.")
+        problems.add("apache_mpm", "not a mapping.", "Write {max_request_workers: 300}.")
         return
     entry = Entry(problems, "apache_mpm", value, tuple(MPM))
     numbers = {

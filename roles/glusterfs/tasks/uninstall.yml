@@ -9,7 +9,7 @@
   lvs.ha_web.ensure:
     steps:
       - systemd_service: {name: "{item}", state: started}
-        each: [ha-web-glusterfs-watcher, glusterd, ha-web-glusterfs-bricks]
+        each: [ha-web-local-reads, ha-web-glusterfs-watcher, glusterd, ha-web-glusterfs-bricks]
     present: false
   when: &ours __glusterfs_leaver.volumes | select('match', __glusterfs_config.prefix) is any
 

@@ -36,11 +36,13 @@ class Client:
         """First requests are for the rarest pictures, and for others with each seed."""
         if kind in ("visit", "page", "cached visit"):
             yield "/", {} if kind == "cached visit" else PAST_THE_CACHE
-        if kind in ("visit", "cached visit", "pictures"):
+        if kind in ("visit", "cached visit"):
             # Zipf's law: the chance of a picture is one over its rank.
             yield from ((self._picture(self._pictures ** self._random.random()), {}) for _one in range(IN_A_VISIT))
         elif kind in ("popular", "unchanged"):
             yield self._picture(0), {"If-None-Match": self._etag} if kind == "unchanged" and self._etag else {}
+        elif kind == "rare":
+            yield self._picture(self._random.randrange(self._pictures)), {}
         elif kind == "first":
             yield self._picture(self._pictures - 1 - self._seed - number), {}
         elif kind == "session":

@@ -54,5 +54,6 @@ all:
     lab_subnet: 10.90.37.0/24
     lab_image: stack
     lab_memory: 2G
-    lab_volumes: [/srv/ha-web/bricks, /var/www]
+    # Beside Docker's overlay. A power loss would shut down the file system of a mount at the bricks' own folder.
+    lab_volumes: [/srv/ha-web, /var/www]
     packages_cache_valid_time: 31536000

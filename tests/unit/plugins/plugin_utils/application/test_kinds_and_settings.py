@@ -53,7 +53,8 @@ def test_a_broken_kind_is_named(content: bytes, words: str, tmp_path: Path) -> N
 
 def test_wordpress_without_an_administrator_is_configured_by_its_owner() -> None:
     one = read(kind="wordpress", public="web")
-    assert (one.files, one.database, one.install, one.secrets, derived.private(one)) == ({}, "", "", [], [])
+    assert list(one.files) == ["wp-content/mu-plugins/ha-web-uploads.php"]
+    assert (one.database, one.install, one.secrets, derived.private(one)) == ("", "", [], [])
     assert one.shared == ["web/wp-content/uploads"]
     assert read(kind="wordpress", shared="other").shared == ["other"]
     assert read(kind="wordpress", shared=[]).shared == []

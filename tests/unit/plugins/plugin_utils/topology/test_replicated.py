@@ -47,7 +47,7 @@ def test_share_can_stay_on_the_storage_host(share):
 
 def test_firewall_admits_hosts_and_clients_only():
     (opening,) = (one for one in build(replicated()).nodes["web1"].openings if one.purpose == "storage")
-    assert (opening.ports, opening.sources) == (["24007", "24100-24299"], [*THREE.values()])
+    assert (opening.ports, opening.sources) == (["24007", "24099-24299"], [*THREE.values()])
 
 
 def share(**keys):

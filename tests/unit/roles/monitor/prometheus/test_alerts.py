@@ -57,6 +57,7 @@ ALERTS = {
     "nginx exporter dead": ["ExporterDown warning node=web1 job=nginx instance=10.0.0.21:9113"],
     "/var/log full": [f"DiskFull warning {WEB1} path=/var/log"],
     "read-only": [f"ReadOnly critical {WEB1} path=/var"],
+    "full OPcache": [f"OpcacheFull warning {WEB1}"],
     "clocks that differ": [f"ClockWrong warning {LVS2}"],
     "certificate ends": [f"CertificateExpires warning {WEB1} path=/c.pem"],
     "certificate ended": [

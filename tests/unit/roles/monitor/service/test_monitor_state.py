@@ -78,6 +78,7 @@ SPREAD = {WEB_1: 3, WEB_2: 1}
 STRANGE = {WEB_1: 1, WEB_2: 1, ("", "10.0.0.99:80"): 1}
 FOUND: dict[str, tuple[Changes, list[str]]] = {
     "all is well": ({}, []),
+    "full OPcache": ({("web1", "opcache"): seen("ha_web_opcache_cache_full 1\n")}, ["w opcache_full"]),
     "clocks that differ": (directors(MASTER, BACKUP.but(clock=NOW + 900)), ["w clock_wrong"]),
     "clocks that differ a little": (directors(MASTER, BACKUP.but(clock=NOW - 9)), []),
     "both masters": (
