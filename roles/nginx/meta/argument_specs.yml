@@ -67,9 +67,10 @@ argument_specs:
         version_added: 0.4.0
       nginx_apache_connections:
         description:
-          - How many requests Apache gets at once. More are answered with 502. 0 is no limit.
+          - How many requests Apache gets at once. More wait in a queue, or get 502 if Apache is not this
+            collection's. 0 is no limit.
           - By default a tenth less than Apache has workers, in a cluster; health checks find one free then, however
-            long the others wait. What lies on shared storage gets half of them.
+            long the others wait. What lies on shared storage gets a third of them, and pages the rest.
         type: int
         version_added: 0.4.0
       nginx_apache_files:
@@ -203,7 +204,7 @@ argument_specs:
         version_added: 0.2.0
         default: "off"
       nginx_cache_size:
-        description: Space on disk for cached responses of pools, where a site or route has C(cache).
+        description: Space on disk for cached pages and responses of pools, and as much again for cached uploads.
         type: str
         version_added: 0.2.0
         default: 512m

@@ -37,7 +37,8 @@ argument_specs:
           - name: www
       php_sessions:
         description:
-          - Where sessions are stored. C(store) is V(files), on the local disk, V(shared), V(memcached) or V(redis).
+          - Where sessions are stored. C(store) is V(files), on the local disk, V(shared), V(database), V(memcached) or
+            V(redis).
           - By default the store is V(files), or V(shared) if an application has sessions and the cluster has storage.
           - The role's README shows the keys of each store and what it costs.
         type: dict

@@ -40,6 +40,10 @@ KINDS = {
 }
 _SERIES_S, _IDLE_S, _MOST = 3, 10, 1500
 _ALL = "all"
+# The other units work by the clock, whatever is requested, and in bursts that would drown a picture.
+_SERVING = re.compile(
+    r"nginx|apache2|php.*-fpm|mariadb|glusterd|mounts|ha-web-(queue|cache-lock|purge|local-reads|sites)"
+)
 _USAGE = "cd /sys/fs/cgroup && grep --no-messages ^usage_usec cpu.stat system.slice/*/cpu.stat; true"
 # Milliseconds by unit.
 Cost = dict[str, float]
@@ -59,7 +63,9 @@ class Side:
         found: Cost = defaultdict(float)
         for host in self._hosts:
             for unit, used in re.findall(r"(?:([^/\n]+)/)?cpu.stat:usage_usec (\d+)", self._cluster.run(host, _USAGE)):
-                found["mounts" if unit.endswith(".mount") else unit.removesuffix(".service") or _ALL] += int(used) / 1e3
+                found["mounts" if unit.endswith((".mount", ".scope")) else unit.removesuffix(".service") or _ALL] += (
+                    int(used) / 1e3
+                )
         return found
 
     def _during(self, work: Callable[[], object]) -> tuple[Cost, float]:
@@ -106,16 +112,23 @@ def compare(cluster: Cluster, kinds: Sequence[str], detail: Callable[[str], None
     return {**record, "an idle second": {name: [cost] for name, cost in idle.items()}}
 
 
+def _serving(cost: Cost) -> Cost:
+    return {unit: one for unit, one in cost.items() if _SERVING.fullmatch(unit)}
+
+
 def page(record: Record) -> str:
-    rows = []
+    rows, median = [], statistics.median
     for row, sides in record.items():
-        plain, ours = sides.values()
-        ratios = sorted(mine[_ALL] / its[_ALL] for mine, its in zip(ours, plain))
-        units = {unit: statistics.median(one.get(unit, 0) for one in ours) for unit in ours[0]}
-        costs = f"{statistics.median(one[_ALL] for one in plain):.2f}", f"{units.pop(_ALL):.2f}"
-        largest = ", ".join(f"{unit} {units[unit]:.1f}" for unit in sorted(units, key=lambda one: -units[one])[:4])
-        rows.append((row, *costs, f"{statistics.median(ratios):.2f}", f"{ratios[0]:.2f} to {ratios[-1]:.2f}", largest))
-    return table(("request", "plain, ms", "cluster, ms", "ratio", "range", "where it goes"), rows)
+        plain, ours = ([sum(_serving(one).values()) for one in side] for side in sides.values())
+        ratios = sorted(mine / its for mine, its in zip(ours, plain))
+        whole = median(mine[_ALL] / its[_ALL] for its, mine in zip(*sides.values()))
+        units = [(median(one.get(unit, 0) for one in sides["cluster"]), unit) for unit in _serving(sides["cluster"][0])]
+        largest = ", ".join(f"{unit} {cost:.1f}" for cost, unit in sorted(units, reverse=True)[:4])
+        figures = median(plain), median(ours), median(ratios), ratios[0], ratios[-1], whole
+        rows.append((row, *(f"{one:.2f}" for one in figures), largest))
+    return table(
+        ("request", "plain, ms", "cluster, ms", "ratio", "least", "most", "of all units", "most goes to"), rows
+    )
 
 
 def main() -> None:

@@ -102,7 +102,7 @@ def test_nothing_is_wrong(wishes: dict[str, Any]) -> None:
         ({"mpm": 5}, "apache_mpm: not a mapping.", "Write {max_request_workers: 300}."),
         ({"mpm": {"workers": 5}}, 'apache_mpm: unknown key "workers".', f"Known are: {', '.join(_apache.MPM)}."),
         (
-            {"mpm": {"max_request_workers": 110}},
+            {"mpm": {"max_request_workers": 110, "threads_per_child": 25}},
             "apache_mpm: max_request_workers 110 is not a multiple of threads_per_child 25.",
             "Write 125.",
         ),
@@ -112,9 +112,9 @@ def test_nothing_is_wrong(wishes: dict[str, Any]) -> None:
             "Write 50 or more: Apache would start and stop processes in turn.",
         ),
         (
-            {"pools": [{"name": "www", "max_children": 200}]},
-            "apache_mpm: 150 workers hand requests to 200 of PHP-FPM: some would always be idle.",
-            "Raise max_request_workers to 200 or more, or lower max_children.",
+            {"pools": [{"name": "www", "max_children": 400}]},
+            "apache_mpm: 300 workers hand requests to 400 of PHP-FPM: some would always be idle.",
+            "Raise max_request_workers to 600 or more, or lower max_children.",
         ),
     ],
 )

@@ -79,9 +79,9 @@ def test_nothing_is_wrong(wishes: dict[str, Any]) -> None:
         ),
         ({"sessions": ["files"]}, "php_sessions: not a mapping.", "Write {store: files}."),
         (
-            {"sessions": {"store": "database"}},
-            'php_sessions: unknown store "database".',
-            "Use one of: files, shared, memcached, redis.",
+            {"sessions": {"store": "cookies"}},
+            'php_sessions: unknown store "cookies".',
+            "Use one of: files, shared, database, memcached, redis.",
         ),
         ({"sessions": {"stores": "files"}}, 'php_sessions: unknown key "stores".', "Did you mean store?"),
         (

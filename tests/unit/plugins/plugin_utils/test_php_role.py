@@ -53,6 +53,57 @@ def test_on_glusterfs_only_a_pool_that_asks_has_a_slow_log(share, default, warne
     assert php["slow_logs_on_glusterfs"] == warned
 
 
+ALL_IN_ONE = {"roles": ["mariadb", "glusterfs", "monitor", "exporter"], "mounts": [{"type": "glusterfs"}] * 2}
+
+
+@pytest.mark.parametrize(
+    ("hardware", "node", "users", "workers", "opcache"),
+    [
+        ("1 1970", ALL_IN_ONE, 0, [8], 128),
+        ("2 3900", ALL_IN_ONE, 0, [16], 128),
+        ("2 3900", ALL_IN_ONE, 3, [6] * 4, 384),
+        ("16 32000", ALL_IN_ONE, 0, [30], 128),
+        ("16 32000", {}, 0, [64], 128),
+        ("96 256000", {}, 0, [150], 128),
+        ("1 470", {}, 2, [4] * 3, 128),
+    ],
+)
+def test_workers_and_opcache_fit_the_host(hardware, node, users, workers, opcache) -> None:
+    own = [{**SHOP, "name": f"a{n}", "server_names": f"a{n}.test", "user": True} for n in range(users)]
+    variables = {"ha_web_applications": own, "ha_web_topology": {"nodes": {"web1": node}}, "php_sessions": {}}
+    php = configure(role("php", **variables), hardware=hardware.split())
+    assert ([pool["max_children"] for pool in php["pools"]], php["opcache_mib"]) == (workers, opcache)
+
+
+def test_declared_workers_stay_and_count() -> None:
+    pools = [{"name": "a", "max_children": 4}, {"name": "b", "max_spare_servers": 12}, {"name": "c"}]
+    php = configure(role("php", php_pools=pools), hardware=["8", "2048"])
+    assert [pool["max_children"] for pool in php["pools"]] == [4, 16, 6]
+
+
+def test_sessions_in_the_database_keep_other_prepends_and_pools_apart() -> None:
+    pools = [{"name": "www"}, {"name": "b", "sessions_of": "www", "php_admin_value": {"auto_prepend_file": "/b.php"}}]
+    pools.append({"name": "c", "sessions_of": "www", "user": "c", "open_basedir": ["/c"], "eaccelerator_api": True})
+    variables = {"php_sessions": {"store": "Database"}, "php_settings": {"auto_prepend_file": "/all.php"}}
+    php = configure(role("php", php_pools=pools, **variables), "8.2")
+    www, b, c = php["session_scripts"]
+    assert (php["errors"], php["packages"][-1]) == ("", "php8.2-mysql")
+    assert [one["then"] for one in (www, b, c)] == ["/all.php", "/b.php", "/all.php"]
+    assert www["key"] == b["key"] != c["key"]
+    assert b["path"] in php["pools"][1]["directives"]["php_admin_value[auto_prepend_file]"]
+    [api] = _eaccelerator.configure(role("eaccelerator", php_pools=pools, **variables))["prepends"]
+    assert api["before"] == c["path"]
+
+
+@pytest.mark.parametrize(
+    "keys",
+    [{"settings": {"chroot": "/x"}}, {"php_value": {"open_basedir": "/x"}}, {"php_value": {"session.auto_start": 1}}],
+)
+def test_pool_that_would_miss_the_handler_is_refused(keys) -> None:
+    php = configure(role("php", php_pools=[{"name": "www", **keys}], php_sessions={"store": "database"}))
+    assert "the handler of sessions in the database" in php["errors"]
+
+
 def test_obsolete_variables_and_missing_packages_are_errors() -> None:
     assert configure(role("php", php_socket="/s"), "8.3", ["php8.2-fpm"])["errors"].startswith("2 errors")
 

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._application import declaration, derived, kinds
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._application import declaration, derived, kinds, uploads
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._fields import Problems
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from lab.settings import REPO
@@ -118,3 +118,35 @@ def test_what_varies_a_page_adds_to_the_kind() -> None:
 def test_what_nginx_or_apache_could_not_take_is_named(key: str, value: str) -> None:
     said = report_of(short(ha_web_applications=[{**SHOP, key: [value]}]))
     assert said.startswith("1 error") and f'{key} "{value}"' in said
+
+
+@pytest.mark.parametrize(
+    ("keys", "host", "folders"),
+    [
+        ({"kind": "wordpress"}, {"php_pool": "own"}, [("/wp-content/uploads", "shop-wp-content-uploads", "")]),
+        ({"kind": "laravel"}, {}, [("/storage", "shop-storage-app", "/public")]),
+        ({"kind": "dokuwiki", "administrator": ADMINISTRATOR}, {}, []),
+        ({"shared": "up", "fast_uploads": "no"}, {}, []),
+        ({"shared": "up"}, {"allow_override": "All"}, []),
+        ({"shared": "up"}, {"headers": {"A": "b"}}, []),
+        ({"shared": "up", "fast_uploads": True}, {"allow_override": "All"}, [("/up", "shop-up", "")]),
+        ({"shared": "up", "fast_uploads": True}, {"aliases": {"/up/old/": "/srv"}}, []),
+    ],
+)
+def test_uploads_that_nginx_may_answer_for(keys, host, folders) -> None:
+    assert uploads.fast(read(**keys), host, "None") == folders
+
+
+@pytest.mark.parametrize(
+    ("keys", "words"),
+    [
+        ({"ignored_parameters": ["a=1"]}, "Write ref, or ad_*."),
+        ({"ignored_cookies": "*"}, "Write consent, or stats_*."),
+        ({"ignored_cookies": [f"cookie{number}" for number in range(200)]}, "Join names by a pattern: stats_*."),
+        ({"files": {".env": "PURGE=${HA_WEB_PURGE}"}}, "Write shared: [purge]."),
+    ],
+)
+def test_wrong_keys_of_the_page_cache(keys, words) -> None:
+    problems = Problems()
+    declaration.read(problems, [{**SHOP, **keys}])
+    assert [one.remedy for one in problems.found] == [words]

@@ -12,7 +12,8 @@ from ansible_collections.lvs.ha_web.plugins.plugin_utils._application import rol
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._fields import Problems
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._mariadb import role as mariadb
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._mariadb.accounts import password_hash
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._mariadb.settings import buffer_pool_mib, settings
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._mariadb.settings import settings
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._sizing import buffer_pool_mib
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from unit.support.role_variables import role
 from unit.support.topology_inventories import short
@@ -20,7 +21,7 @@ from unit.support.topology_inventories import short
 
 def configured(**given: Any) -> tuple[dict[str, str], str]:
     problems, values = Problems(), {"suspect_timeout": 3, "galera_options": {}, "settings": {}, **given}
-    return settings(problems, values, "db1", "192.0.2.31", 256), "\n".join(" ".join(one) for one in problems.found)
+    return settings(problems, values, "db1", "192.0.2.31", {}), "\n".join(" ".join(one) for one in problems.found)
 
 
 @pytest.mark.parametrize(
