@@ -13,6 +13,7 @@ minor_changes:
     fewer than 16 workers unless you set ``max_children``. The monitor reports a full OPcache.
   - Apache has 300 threads in one process, of which a third is kept for shared files. The first run of ``site`` restarts
     it on each drained server, and mounts uploads on GlusterFS anew.
+  - The database frees the locks of a client whose host has been silent for 15 s.
 bugfixes:
   - Requests for which Apache has no worker wait in a queue. They got 502, as did parts of a large gallery.
   - Simultaneous first uploads of a month succeed in WordPress, which gets the must-use plugin "Shared uploads" for that.

@@ -8,7 +8,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ...module_utils._galera.layout import DATA, PROVIDER, SECRETS, SESSIONS_DATABASE
+from ...module_utils._galera.layout import DATA, PROVIDER, SECRETS
 from .._fields import Problems, escaped, quote_name
 from .._sizing import buffer_pool_mib, database_connections
 
@@ -34,14 +34,10 @@ _REFUSED_OPTIONS = {
 
 def for_cluster(topology: Mapping[str, Any], memory_mib: int, beside_php: bool) -> dict[str, str]:
     """Return the settings that depend on the host and on the applications."""
-    found = {
+    return {
         "innodb_buffer_pool_size": f"{buffer_pool_mib(memory_mib, beside_php)}M",
         "max_connections": str(database_connections(topology)),
     }
-    if any(one["name"] == SESSIONS_DATABASE for one in topology.get("database", {}).get("databases", ())):
-        # The sessions that a dead web server has locked are free after 10 s.
-        found |= {"tcp_keepalive_time": "4", "tcp_keepalive_interval": "2", "tcp_keepalive_probes": "3"}
-    return found
 
 
 def transport(problems: Problems, timeout: Any, key: str, certificate: str) -> dict[str, str]:
@@ -78,6 +74,10 @@ def settings(
         "skip_name_resolve": "ON",
         **sized,
         "max_allowed_packet": "64M",
+        # The rows and sessions that a dead web server has locked are free after 15 s.
+        "tcp_keepalive_time": "3",
+        "tcp_keepalive_interval": "3",
+        "tcp_keepalive_probes": "4",
         # A session that turned it off alone would create a wide table that the others refuse, and be voted out.
         "innodb_strict_mode": "OFF",
         "character_set_server": "utf8mb4",

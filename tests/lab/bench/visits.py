@@ -109,7 +109,8 @@ def compare(cluster: Cluster, kinds: Sequence[str], detail: Callable[[str], None
             for side in sides[:: -1 if turn % 2 else 1]:
                 cost = side.cost(kind, turn, idle[side.name])
                 record[KINDS[kind][0]][side.name] += [cost] if turn >= 2 else []
-    return {**record, "an idle second": {name: [cost] for name, cost in idle.items()}}
+    detail(f"the idle hosts take {idle['cluster'][_ALL]:.0f} ms each second")
+    return record
 
 
 def _serving(cost: Cost) -> Cost:
