@@ -26,6 +26,8 @@ from lab.visited_site import FOLDER, MONTH, MOUNT, VisitedSite
 NAME, UPLOADS = "blog.example.test", "/wp-content/uploads"
 RELEASE = "/srv/applications/blog/current"
 CURL = f"curl --silent --max-time 90 --header 'Host: {NAME}'"
+# The firewall lets only directors ask a server by its own address.
+INSIDE = "host1"
 SHOWS_S = 5
 QUIET = Habits(NAME, "private", {"download": 4, "session": 4, "post": 60})
 
@@ -50,7 +52,7 @@ def cluster(site):
 def everywhere(cluster, path, hosts=()):
     """Status, state of the cache and content, by each server. Without a state it is from the brick."""
     urls = " ".join(shlex.quote(f"http://{cluster.address(host)}{path}") for host in hosts or cluster.web)
-    said = cluster.run(cluster.client, f"{CURL} --write-out '<<%{{http_code}} %header{{x-cache}}>>' {urls}")
+    said = cluster.run(INSIDE, f"{CURL} --write-out '<<%{{http_code}} %header{{x-cache}}>>' {urls}")
     return {(int(status), cache, text) for text, status, cache in re.findall(r"(?s)(.*?)<<(\d+) (\w*)>>", said)}
 
 
@@ -114,7 +116,7 @@ def test_first_uploads_of_a_month_succeed_at_once_and_are_everywhere(cluster):
             uploads = cluster.python(cluster.client, people.PROGRAM, "uploads", cluster.vip, login, 6, 6).splitlines()
             for host in cluster.web:
                 script = [f"{CURL} {cluster.address(host)}{one.split()[0]} | sha256sum" for one in uploads]
-                assert cluster.run(cluster.client, ";".join(script)).split()[::2] == [x.split()[1] for x in uploads]
+                assert cluster.run(INSIDE, ";".join(script)).split()[::2] == [x.split()[1] for x in uploads]
     finally:
         for host in cluster.web:
             cluster.run(host, f"rm {plugin}")
@@ -173,9 +175,9 @@ def test_ranges_of_a_large_video_take_no_memory(cluster):
     peaks = "for pid in $(pidof nginx apache2); do awk '/VmHWM/ {print $2}' /proc/$pid/status; done"
 
     def watch():
-        assert cluster.run(cluster.client, f"{CURL} --range -3 {url}") == "end"
+        assert cluster.run(INSIDE, f"{CURL} --range -3 {url}") == "end"
         ask = f"{CURL} --range 500000000-649999999 --output /dev/null --write-out '%{{http_code}} %{{size_download}}'"
-        assert cluster.run(cluster.client, f"{ask} {url}") == "206 150000000"
+        assert cluster.run(INSIDE, f"{ask} {url}") == "206 150000000"
 
     before = sum(map(int, cluster.run("host1", peaks).split()))
     watch()

@@ -16,6 +16,7 @@ from lab.measure import ticks
 from lab.measure.people import UPLOADS, People
 from lab.measure.storage import Storage
 from lab.measure.visitors import SHARE, counters
+from lab.report import wait_for
 from lab.settings import BUILD, IN_NODES, SOAK
 
 ROUNDS = [int(seed) for seed in os.environ.get("SEEDS", "").split()] or range(20 if SOAK else 1)
@@ -102,6 +103,12 @@ def test_task_has_started_once_for_each_time_through_all_faults(cluster: Cluster
     tell(f"a task ran {len(runs)} times on {len({one.host for one in runs})} hosts, and missed {len(missed)}")
     assert ticks.twice(runs) == []
     assert [planned for planned in missed if not any(-5 < one.at - planned < 30 for one in faults)] == []
+
+
+def test_uploads_come_from_the_bricks_again(cluster: Cluster, upload: str) -> None:
+    """Apache's ETag has the size first, and nginx's last."""
+    ask = f"curl --silent --head --output /dev/null --write-out '%header{{etag}}' localhost{upload.split(maxsplit=1)[0]}"
+    wait_for("local reads", lambda: all(f'-{200_022:x}"' in cluster.run(host, ask) for host in cluster.web), 60)
 
 
 def test_hosts_fit_into_two_gibibytes(cluster: Cluster) -> None:

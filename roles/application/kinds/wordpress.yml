@@ -18,7 +18,7 @@ files:
     <?php
     /**
      * Plugin Name: Shared uploads
-     * Description: Lets several servers create the folder of a new month at once.
+     * Description: Makes uploads to shared storage safe and quick.
      */
     defined('ABSPATH') || exit;
     // WordPress fails an upload if somebody else creates the folder between its look and its mkdir.
@@ -35,6 +35,15 @@ files:
         }
         return $folder;
     }, PHP_INT_MAX);
+    // It lists the month's folder for each upload. This host's brick has the same names, while it has that link.
+    add_filter('pre_wp_unique_filename_file_list', function ($names, $folder) {
+        $uploads = WP_CONTENT_DIR . '/uploads';
+        if ($names !== null || strpos("$folder/", "$uploads/") !== 0 || !is_link($uploads)) {
+            return $names;
+        }
+        $brick = '/run/ha-web-local-reads/' . strtr(readlink($uploads), '/', '%');
+        return @scandir($brick . substr($folder, strlen($uploads))) ?: null;
+    }, PHP_INT_MAX, 2);
 
 with_cache:
   # WooCommerce takes the visitor's country from these; the cookies are those of currency switchers.

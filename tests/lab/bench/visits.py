@@ -33,13 +33,13 @@ KINDS = {
     "unchanged": ("the same, as 304", 15),
     "first": ("a picture's first request", 15),
     "page": ("a page, not cached", 3),
-    "visit": ("a visit, page not cached", 1),
-    "cached visit": ("a visit with `cache: true`", 1),
+    "visit": ("a visit, page not cached", 3),
+    "cached visit": ("a visit with `cache: true`", 3),
     "session": ("a PHP session, written", 15),
     "upload": ("an upload into a folder of 20,000", 1),
 }
-_SERIES_S, _IDLE_S, _MOST = 3, 10, 1500
-_ALL = "all"
+_SERIES_S, _IDLE_S, _MOST = 2, 10, 1500
+_ALL, _WITH_IDLE = "all", "with idle"
 # The other units work by the clock, whatever is requested, and in bursts that would drown a picture.
 _SERVING = re.compile(
     r"nginx|apache2|php.*-fpm|mariadb|glusterd|mounts|ha-web-(queue|cache-lock|purge|local-reads|sites)"
@@ -83,8 +83,14 @@ class Side:
         times, run = self._times[kind], partial(self._cluster.python, self._cluster.client)
         series = (IN_NODES / "visits.py", self._address, FOLDER, PICTURES, "series", kind, times, turn * _MOST)
         uploads = (people.PROGRAM, "uploads", self._address, self._login, times, 1)
+        # Its copy has expired since the last round.
+        for host in self._hosts if kind == "cached visit" else ():
+            self._cluster.run(host, "curl --silent --header 'Host: blog.example.test' localhost")
         used, seconds = self._during(lambda: run(*uploads) if kind == "upload" else run(*series))
-        self._times[kind] = min(_MOST, max(KINDS[kind][1], round(times * _SERIES_S * 1000 / used[_ALL])))
+        self._times[kind] = min(
+            _MOST, max(KINDS[kind][1], round(times * _SERIES_S * 1000 / sum(_serving(used).values())))
+        )
+        used[_WITH_IDLE] = sum(_serving(used).values())
         return {unit: (one - idle.get(unit, 0) * seconds) / times for unit, one in used.items()}
 
 
@@ -114,7 +120,8 @@ def compare(cluster: Cluster, kinds: Sequence[str], detail: Callable[[str], None
 
 
 def _serving(cost: Cost) -> Cost:
-    return {unit: one for unit, one in cost.items() if _SERVING.fullmatch(unit)}
+    """On a busy processor a unit may do less than when it is idle, which saves nothing."""
+    return {unit: max(0, one) for unit, one in cost.items() if _SERVING.fullmatch(unit)}
 
 
 def page(record: Record) -> str:
@@ -122,14 +129,12 @@ def page(record: Record) -> str:
     for row, sides in record.items():
         plain, ours = ([sum(_serving(one).values()) for one in side] for side in sides.values())
         ratios = sorted(mine / its for mine, its in zip(ours, plain))
-        whole = median(mine[_ALL] / its[_ALL] for its, mine in zip(*sides.values()))
+        gross = median(mine[_WITH_IDLE] / its[_WITH_IDLE] for its, mine in zip(*sides.values()))
         units = [(median(one.get(unit, 0) for one in sides["cluster"]), unit) for unit in _serving(sides["cluster"][0])]
         largest = ", ".join(f"{unit} {cost:.1f}" for cost, unit in sorted(units, reverse=True)[:4])
-        figures = median(plain), median(ours), median(ratios), ratios[0], ratios[-1], whole
+        figures = median(plain), median(ours), median(ratios), ratios[0], ratios[-1], gross
         rows.append((row, *(f"{one:.2f}" for one in figures), largest))
-    return table(
-        ("request", "plain, ms", "cluster, ms", "ratio", "least", "most", "of all units", "most goes to"), rows
-    )
+    return table(("request", "plain, ms", "cluster, ms", "ratio", "least", "most", _WITH_IDLE, "most goes to"), rows)
 
 
 def main() -> None:
