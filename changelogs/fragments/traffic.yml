@@ -16,4 +16,4 @@ minor_changes:
   - The database frees the locks of a client whose host has been silent for 15 s.
 bugfixes:
   - Requests for which Apache has no worker wait in a queue. They got 502, as did parts of a large gallery.
-  - Simultaneous first uploads of a month succeed in WordPress, which gets the must-use plugin "Shared uploads" for that.
+  - Simultaneous first uploads of a month succeed in WordPress, which gets the must-use plugin "Shared uploads".

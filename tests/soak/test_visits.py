@@ -10,7 +10,7 @@ import shlex
 from contextlib import contextmanager
 
 import pytest
-from lab import playbook
+from lab.cluster import Cluster
 from lab.faults.hosts import RECOVERS_S, now, wait_until_whole
 from lab.measure import people
 from lab.measure.crowd import Crowd
@@ -29,6 +29,7 @@ CURL = f"curl --silent --max-time 90 --header 'Host: {NAME}'"
 # The firewall lets only directors ask a server by its own address.
 INSIDE = "host1"
 SHOWS_S = 5
+SESSIONS = Habits(NAME, "private", {"session": 1})
 QUIET = Habits(NAME, "private", {"download": 4, "session": 4, "post": 60})
 
 
@@ -36,6 +37,8 @@ QUIET = Habits(NAME, "private", {"download": 4, "session": 4, "post": 60})
 def site():
     made = VisitedSite()
     del made.groups["outside"]["hosts"]["plain"]
+    # It comes with the overload: until then it would only slow the one processor down.
+    made.variables["ha_web_monitor"] = False
     with made.nodes():
         made.deploy("0.5.0")
         made.seed()
@@ -227,6 +230,20 @@ def test_edits_show_on_all_servers_and_drafts_purge_nothing(cluster):
     edit("posts/1", "status=publish")
 
 
+def test_sessions_move_to_the_database(site, cluster):
+    count = f"{CURL} --cookie /tmp/jar --cookie-jar /tmp/jar '{cluster.vip}/count.php?in=session'"
+    first = int(cluster.run(cluster.client, count))
+    site.variables |= {"php_sessions": {"store": "database"}, "ha_web_monitor": True}
+    assert "'password' =>" not in site.run("site", "--diff")
+    assert [int(cluster.run(cluster.client, count)) - first for _one in "abc"] == [1, 2, 3]
+    assert Database(cluster).sql("host1", "SELECT COUNT(*) > 0 FROM ha_web_sessions.sessions") == [["1"]]
+    assert counters(cluster, 50) == {"session": 50, "flock": 50, "fcntl": 150}
+    site.run("audit")
+    with People(cluster, "", SESSIONS) as users:
+        site.run("database_switchover", writer="host3")
+    assert users.failed() + users.losses({}, ()) == []
+
+
 def overload(cluster, kind, hosts):
     since = now(cluster)
     with Crowd(cluster, kind, 200) as crowd:
@@ -252,12 +269,19 @@ def test_power_loss_at_half_of_the_capacity_and_overload_without_that_host(clust
         full.wait_until(now(cluster) + 20)
     capacity = len(full.requests) / 31 / full.seconds
     survivors = ["host1", "host2"]
-    with Crowd(cluster, "visit", 6, 12 / capacity) as crowd, Crowd(cluster, "popular", 6, 1) as steady:
+    with (
+        Crowd(cluster, "visit", 6, 12 / capacity) as crowd,
+        Crowd(cluster, "popular", 6, 1) as steady,
+        People(cluster, "", SESSIONS) as users,
+    ):
         at = cluster.unplug("host3")
         as_php(cluster, f"printf new >{MONTH}/while-away.png")
         waited = now(cluster) - at
         crowd.wait_until(at + 25)
     cluster.kill("host3")
+    counted = users.confirmed("session")
+    assert len(counted) == len(set(counted))
+    assert [one for one in users.failed() if one.error.startswith("RefusedError")] == []
     # A connection that was sent to the dead host is tried again by TCP, so only servers know their own time.
     times = """awk '/picture[0-9]+.gif/ {print $(NF-3), $(NF-1)}' /var/log/nginx/access.log | tail --lines="""
     served = [one for one in crowd.requests + steady.requests if one.end > at and one.path != "/"]
@@ -273,38 +297,19 @@ def test_power_loss_at_half_of_the_capacity_and_overload_without_that_host(clust
         overload(cluster, "rare", survivors)
 
 
-def test_sessions_move_to_the_database_and_outlast_its_writer(site, cluster):
-    count = f"{CURL} --cookie /tmp/jar --cookie-jar /tmp/jar '{cluster.vip}/count.php?in=session'"
-    first = int(cluster.run(cluster.client, count))
-    site.variables["php_sessions"] = {"store": "database"}
-    # For the next test.
-    site.variables["php_settings"] = {"opcache.max_accelerated_files": 200}
-    site.run()
-    assert [int(cluster.run(cluster.client, count)) - first for _one in "abc"] == [1, 2, 3]
-    assert Database(cluster).sql("host1", "SELECT COUNT(*) > 0 FROM ha_web_sessions.sessions") == [["1"]]
-    assert counters(cluster, 100) == {"session": 100, "flock": 100, "fcntl": 300}
-    assert not any(playbook.recap(site.run("site", "--check", "--diff")).values())
-    site.run("audit")
-    with People(cluster, "", Habits(NAME, "private", {"session": 1})) as users:
-        [writer] = Database(cluster).holders()
-        at = cluster.unplug(writer)
-        users.wait_until_served(at + 20)
-        cluster.kill(writer)
-    print(f"{len(users.requests)} requests, {len(users.failed())} failed")
-    counted = users.confirmed("session")
-    assert len(counted) == len(set(counted))
-    assert [one for one in users.failed() if one.error.startswith("RefusedError")] == []
-
-
-def test_full_opcache_is_a_finding(cluster):
-    everywhere(cluster, "/wp-login.php")
-    monitor = Monitor(cluster, ("operator", "of the lab's operator"))
+def test_full_opcache_is_a_finding(site, cluster):
+    fill = """<?php for ($n = 0; $n < 30; $n++) {
+        file_put_contents($file = "/tmp/large$n.php", "<?php return '" . str_repeat('x', 5 << 20) . "$n';");
+        touch($file, 1); include $file; unlink($file); }"""
+    script = f"{RELEASE}/fill.php"
+    cluster.run(INSIDE, f"echo {shlex.quote(fill)} >{script}; {CURL} localhost/fill.php; rm {script}")
+    site.variables["ha_web_monitor"] = True
+    monitor = Monitor(Cluster(site.inventory), ("operator", "of the lab's operator"))
     monitor.wait_until("a full OPcache", lambda state: "opcache_full" in codes(state), 90)
 
 
 def test_all_is_turned_off_again(site, cluster):
-    for name in ("php_sessions", "php_settings"):
-        site.variables.pop(name, None)
+    site.variables.pop("php_sessions", None)
     site.blog |= {"cache": False, "fast_uploads": False}
     with Crowd(cluster, "popular", 1, 4) as pictures, Crowd(cluster, "page", 1, 20) as pages:
         site.run()

@@ -107,7 +107,8 @@ def test_task_has_started_once_for_each_time_through_all_faults(cluster: Cluster
 
 def test_uploads_come_from_the_bricks_again(cluster: Cluster, upload: str) -> None:
     """Apache's ETag has the size first, and nginx's last."""
-    ask = f"curl --silent --head --output /dev/null --write-out '%header{{etag}}' localhost{upload.split(maxsplit=1)[0]}"
+    path, _digest = upload.split()
+    ask = f"curl --silent --head --output /dev/null --write-out '%header{{etag}}' localhost{path}"
     wait_for("local reads", lambda: all(f'-{200_022:x}"' in cluster.run(host, ask) for host in cluster.web), 60)
 
 

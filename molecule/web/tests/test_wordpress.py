@@ -43,11 +43,26 @@ def test_upload_of_30_mib_is_there_on_every_server(cluster: Cluster) -> None:
 def test_only_strangers_get_cached_pages(cluster: Cluster) -> None:
     editor, stranger = WordPress(cluster, f"https://{NAME}"), Visitor(cluster, f"https://{NAME}")
     editor.log_in("editor", PASSWORD)
+    stranger.wait_until_all("/", lambda one: one.headers["x-cache"] == "HIT")
     post = editor.save("For the cache")
+    # Pages are kept for an hour, so only a purge shows it.
+    stranger.wait_until_all("/", lambda one: "For the cache" in one.text)
     for visitor, state in ((editor, "BYPASS"), (stranger, "MISS"), (stranger, "HIT"), (editor, "BYPASS")):
         seen = {(one.headers["x-cache"], editor.GREETING in one.text) for one in visitor.everywhere(post)}
         assert seen == {(state, visitor is editor)}
     assert stranger.statuses("/wp-admin/install.php") == {403}
+
+
+def test_popular_picture_on_nfs_is_cached_until_it_is_protected(cluster: Cluster) -> None:
+    folder, stranger = "/wp-content/uploads/popular", Visitor(cluster, f"https://{NAME}")
+    as_php = f"runuser --user www-data -- env F=/srv/applications/blog/current{folder} sh -ec"
+    cluster.run("web1", f"{as_php} 'mkdir $F; echo a picture >$F/a.png'")
+    try:
+        stranger.wait_until_all(f"{folder}/a.png", lambda one: one.headers["x-cache"] == "HIT")
+        cluster.run("web1", f"{as_php} 'echo Require ip 192.0.2.1 >$F/.htaccess'")
+        stranger.wait_until_all(f"{folder}/a.png", lambda one: one.status == 403)
+    finally:
+        cluster.run("web1", f"{as_php} 'rm -r $F'")
 
 
 def test_page_that_a_plugin_withholds_is_not_stored(cluster: Cluster) -> None:

@@ -7,7 +7,7 @@
     cmd: |
       wanted=$(awk '$1 == "ThreadsPerChild" {print $2}' /etc/apache2/apache2.conf)
       test "$wanted" -le 64 && exit
-      ps -C apache2 -o nlwp= | awk -v wanted="$wanted" '$1 > wanted {found = 1} END {exit !found}' && exit
+      for threads in $(ps -C apache2 -o nlwp=); do test "$threads" -gt "$wanted" && exit; done
       systemctl restart apache2 && echo restarted
   register: __apache_restart
   changed_when: __apache_restart.stdout == 'restarted'
