@@ -58,6 +58,7 @@ def servers():
         release = HOMES / name / "current"
         for path, text in {"index.php": PAGE, ".ha-web-release": str(release), ".ha-web-pages": ""}.items():
             put(release / path, text)
+        put(release / ".htaccess", "# Of the release")
         (release / "content").mkdir()
         (release / "content/up").symlink_to(SHARE)
     (SHARE / "runs").mkdir(parents=True)
@@ -181,6 +182,12 @@ def test_links_and_drawings_are_left_to_apache(brick, folder):
     until(lambda: ask("blog", f"{url}/a.svg").cache == "HIT")
     with closing(send("blog", f"{url}/a.svg")) as connection:
         assert connection.getresponse().getheader("Content-Security-Policy") == "sandbox"
+
+
+def test_rewritten_request_gets_the_new_file(brick):
+    for file in (SHARE / "instead.png", SHARE / "replaced.png", HOMES / "blog/current/replaced.php"):
+        put(file, file.name)
+    assert {ask("blog", path).text for path in ("/content/up/replaced.png", "/replaced.php")} == {"instead.png"}
 
 
 def test_rules_of_the_virtual_host_hold(brick, folder):

@@ -14,6 +14,7 @@ from .uploads import Uploads
 _MAINTENANCE = "/.ha-web-maintenance"
 # Set for a request below a folder with an .htaccess. In front of a path, it makes one that no file has.
 BELOW_HTACCESS = "$below_htaccess"
+IN_BRICK = "$in_brick"
 # The folders on a request's way that are looked into. What lies deeper is left to Apache unseen.
 _LEVELS = 9
 
@@ -46,6 +47,14 @@ def htaccess_maps() -> Iterator[str]:
     yield 'map "" $local_root { default ""; }'
     yield 'map "" $local_uri { default ""; }'
     yield f'map "" {BELOW_HTACCESS} {{ default ""; }}'
+    yield 'map "" $checked_upload { default ""; }'
+    yield "# No file of a brick if a rewrite has changed the path since its folders were looked into."
+    yield from block(
+        rf'map "{BELOW_HTACCESS}\n$checked_upload\n$uri" {IN_BRICK}',
+        "volatile;",
+        r'"~^\n(.+)\n\1\z" $local_uri;',
+        "default /.;",
+    )
     for level in range(1, _LEVELS + 1):
         entry = f'"~^(?<on_the_way>(/[^/]+){{{level}}})/" $local_root$on_the_way/.htaccess;'
         yield f"map $local_uri $htaccess_{level} {{ {entry} }}"
@@ -67,6 +76,7 @@ def htaccess(left: list[str], uploads: list[Uploads]) -> Iterator[str]:
             yield f"if (-f $document_root{url}/.htaccess) {{ set $above_uploads /.htaccess; }}"
         yield from block(
             f"if ($uri ~ {text(one.from_brick)})",
+            "set $checked_upload $uri;",
             f"set $local_root {one.brick};",
             f"set $local_uri {one.folder.inside}$upload;",
             f"set {BELOW_HTACCESS} $above_uploads;",

@@ -302,8 +302,8 @@ class Builder:
         match = f"@uploads_{number}" if site.routes else f"~ {text(folder.expression[1:])}"
         common = [*limits, *self._expires(site.settings.expires)]
         if folder.brick:
-            lines = ["root $local_root;", "disable_symlinks on from=$local_root;", "open_file_cache off;"]
-            lines += ["gzip_static off;", f"try_files {applications.BELOW_HTACCESS}$local_uri @mount_{number};"]
+            lines = [f"root {folder.brick};", "disable_symlinks on from=$document_root;", "open_file_cache off;"]
+            lines += ["gzip_static off;", f"try_files {applications.IN_BRICK} @mount_{number};"]
             yield _location(match, [*common, *lines], "From this host's brick, while that is up to date.")
             match = f"@mount_{number}"
         passing = self._pass(STORAGE, replace(site.settings, cache=None))

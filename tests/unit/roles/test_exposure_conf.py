@@ -159,7 +159,7 @@ TRAFFIC = {
     "apache_mpm": {"max_request_workers": 20},
     "apache_virtual_hosts": [{"name": "raw", "raw": ["<Files *.png>", "Require ip 127.0.0.2", "</Files>"]}],
     "nginx_sites": [
-        {"name": "blog", "tls": TLS, "redirect": False},
+        {"name": "blog", "tls": TLS, "redirect": False, "raw": ["rewrite /replaced /content/up/instead.png;"]},
         {"name": "routed", "routes": [{"path": "/old", "redirect": "/new"}], "raw": ["access_log /dev/null;"]},
     ],
 }
