@@ -39,6 +39,8 @@ KINDS = {
     "upload": ("an upload into a folder of 20,000", 1),
 }
 _SERIES_S, _IDLE_S, _MOST = 2, 10, 1500
+# The lab's kernel counts no less.
+_TICK_MS = 10
 _ALL, _WITH_IDLE = "all", "with idle"
 # The other units work by the clock, whatever is requested, and in bursts that would drown a picture.
 _SERVING = re.compile(
@@ -87,10 +89,10 @@ class Side:
         for host in self._hosts if kind == "cached visit" else ():
             self._cluster.run(host, "curl --silent --header 'Host: blog.example.test' localhost")
         used, seconds = self._during(lambda: run(*uploads) if kind == "upload" else run(*series))
-        self._times[kind] = min(
-            _MOST, max(KINDS[kind][1], round(times * _SERIES_S * 1000 / sum(_serving(used).values())))
-        )
         used[_WITH_IDLE] = sum(_serving(used).values())
+        self._times[kind] = min(
+            _MOST, max(KINDS[kind][1], round(times * _SERIES_S * 1000 / max(_TICK_MS, used[_WITH_IDLE])))
+        )
         return {unit: (one - idle.get(unit, 0) * seconds) / times for unit, one in used.items()}
 
 
