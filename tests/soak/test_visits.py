@@ -120,6 +120,7 @@ def test_first_uploads_of_a_month_succeed_at_once_and_are_everywhere(cluster):
             for host in cluster.web:
                 script = [f"{CURL} {cluster.address(host)}{one.split()[0]} | sha256sum" for one in uploads]
                 assert cluster.run(INSIDE, ";".join(script)).split()[::2] == [x.split()[1] for x in uploads]
+        Storage(cluster).wait_until_whole(60)
     finally:
         for host in cluster.web:
             cluster.run(host, f"rm {plugin}")

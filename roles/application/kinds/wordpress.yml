@@ -21,17 +21,21 @@ files:
      * Description: Makes uploads to shared storage safe and quick.
      */
     defined('ABSPATH') || exit;
-    // WordPress fails an upload if somebody else creates the folder between its look and its mkdir.
+    // One server at a time creates a folder. WordPress would fail the uploads of the others, and GlusterFS can make two
+    // folders of one name, which nobody can enter.
     add_filter('upload_dir', function ($folder) {
+        global $wpdb;
         static $there = [];
         $path = $folder['path'];
-        if ($_FILES || isset($_SERVER['HTTP_CONTENT_DISPOSITION'])
-            || !empty($GLOBALS['wp_filters']['wp_handle_sideload_prefilter'])) {
-            for ($left = isset($there[$path]) ? 0 : 5; $left && !wp_mkdir_p($path); $left--) {
-                usleep(100000);
-                clearstatcache();
-            }
+        // No argument of the filter tells whether WordPress is about to create it.
+        $calls = isset($there[$path]) ? [] : array_column(debug_backtrace(0, 4), 'args', 'function');
+        if (isset($calls['wp_upload_dir']) && ($calls['wp_upload_dir'][1] ?? true)) {
             $there[$path] = true;
+            if (!is_dir($path)) {
+                $wpdb->query("DO GET_LOCK('ha_web_uploads', 30)");
+                wp_mkdir_p($path);
+                $wpdb->query("DO RELEASE_LOCK('ha_web_uploads')");
+            }
         }
         return $folder;
     }, PHP_INT_MAX);
