@@ -17,3 +17,4 @@ minor_changes:
 bugfixes:
   - Requests for which Apache has no worker wait in a queue. They got 502, as did parts of a large gallery.
   - Simultaneous first uploads of a month succeed in WordPress, which gets the must-use plugin "Shared uploads".
+    On replicated storage they could leave the month's folder in split brain.

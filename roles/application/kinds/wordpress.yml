@@ -89,7 +89,12 @@ with_cache:
       defined('ABSPATH') || exit;
       (function () {
           $file = '${HA_WEB_PURGE}';
-          $touch = fn () => $file && touch($file);
+          // On GlusterFS no two servers may create it at once.
+          $touch = function () use ($file) {
+              $GLOBALS['wpdb']->query("DO GET_LOCK('ha_web_uploads', 5)");
+              $file && touch($file);
+              $GLOBALS['wpdb']->query("DO RELEASE_LOCK('ha_web_uploads')");
+          };
           // Once, when all is saved. A plugin's own code can ask for it: do_action('ha_web_purge').
           $purge = fn () => add_action('shutdown', $touch, PHP_INT_MAX);
           $on = fn ($hooks, $act) => array_map(fn ($hook) => add_action($hook, $act, 10, 3), explode(' ', $hooks));
