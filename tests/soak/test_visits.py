@@ -235,7 +235,9 @@ def test_sessions_move_to_the_database(site, cluster):
     count = f"{CURL} --cookie /tmp/jar --cookie-jar /tmp/jar '{cluster.vip}/count.php?in=session'"
     first = int(cluster.run(cluster.client, count))
     site.variables |= {"php_sessions": {"store": "database"}, "ha_web_monitor": True}
-    assert "'password' =>" not in site.run("site", "--diff")
+    said = site.run("site", "--diff")
+    secrets = re.findall("[0-9a-f]{32}", cluster.run("host1", "cat /etc/ha-web-php-sessions/pool-www.php"))
+    assert [one in said for one in secrets] == [False, False]
     assert [int(cluster.run(cluster.client, count)) - first for _one in "abc"] == [1, 2, 3]
     assert Database(cluster).sql("host1", "SELECT COUNT(*) > 0 FROM ha_web_sessions.sessions") == [["1"]]
     assert counters(cluster, 50) == {"session": 50, "flock": 50, "fcntl": 150}
