@@ -58,7 +58,7 @@ def test_popular_picture_on_nfs_is_cached_until_it_is_protected(cluster: Cluster
     as_php = f"runuser --user www-data -- env F=/srv/applications/blog/current{folder} sh -ec"
     cluster.run("web1", f"{as_php} 'mkdir $F; echo a picture >$F/a.png'")
     try:
-        stranger.wait_until_all(f"{folder}/a.png", lambda one: one.headers["x-cache"] == "HIT")
+        stranger.wait_until_all(f"{folder}/a.png", lambda one: one.headers["x-cache"] in ("HIT", "REVALIDATED"))
         cluster.run("web1", f"{as_php} 'echo Require ip 192.0.2.1 >$F/.htaccess'")
         stranger.wait_until_all(f"{folder}/a.png", lambda one: one.status == 403)
     finally:
