@@ -38,6 +38,7 @@
     apply: {tags: [always]}
   when:
     - *leaves
+    - drain_done.results | rejectattr('drained') | length == 0
     - __web_to_reload | select('match', 'apache2') | length > 0
 
 - name: Reload the daemons
