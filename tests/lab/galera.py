@@ -17,7 +17,7 @@ from typing import Any
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._galera import layout
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._fields import Problems
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._mariadb.settings import settings
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._mariadb.settings import for_cluster, settings
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.backup import BACKUP_PRIVILEGES
 
 from .chroot import MARK
@@ -123,7 +123,7 @@ def _prepare(count: int) -> None:
 def _start(one: int, count: int, pool_mib: int, given: Mapping[str, Any]) -> subprocess.Popen[bytes]:
     home = _HOME / str(one)
     role = {"suspect_timeout": 10, "galera_options": {}, "settings": given}
-    own = settings(Problems(), role, f"db{one}", f"192.0.2.{one}", {"innodb_buffer_pool_size": f"{pool_mib}M"})
+    own = settings(Problems(), role, f"db{one}", f"192.0.2.{one}", for_cluster({}, 2 * pool_mib, beside_php=False))
     own["wsrep_cluster_address"] = "gcomm://" + ",".join(f"192.0.2.{x + 1}" for x in range(count))
     own |= {"datadir": f"{home}/data", "pid_file": f"{home}/pid", **({"socket": f"{home}/socket"} if one > 1 else {})}
     lines = ["!include /etc/mysql/mariadb.conf.d/50-server.cnf", "[mysqld]", *map(" = ".join, own.items()), ""]

@@ -307,7 +307,8 @@ def test_power_loss_at_half_of_the_capacity_and_overload_without_that_host(clust
 
 def test_full_opcache_is_a_finding(site, cluster):
     fill = """<?php for ($n = 0; $n < 400; $n++) {
-        file_put_contents($file = "/tmp/large$n.php", "<?php return '" . str_repeat('x', $n < 150 ? 1 << 20 : 20000) . "$n';");
+        $text = str_repeat('x', $n < 150 ? 1 << 20 : 20000);
+        file_put_contents($file = "/tmp/large$n.php", "<?php return '$text$n';");
         touch($file, 1); include $file; unlink($file); }"""
     script = f"{RELEASE}/fill.php"
     cluster.run(INSIDE, f"echo {shlex.quote(fill)} >{script}; {CURL} localhost/fill.php; rm {script}")
