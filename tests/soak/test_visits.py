@@ -169,7 +169,9 @@ def test_brick_that_misses_writes_is_not_read(cluster):
 def test_links_go_when_their_keeper_hangs(cluster):
     pid = cluster.run("host3", "systemctl show --value --property=MainPID ha-web-local-reads")
     cluster.run("host3", f"kill -STOP {pid}")
-    wait_for("no link", lambda: not cluster.run("host3", "ls /run/ha-web-local-reads 2>/dev/null || true"), 10)
+    # systemd removes the whole folder.
+    links = "ls /run/ha-web-local-reads 2>/dev/null || true"
+    wait_for("no link", lambda: not cluster.run("host3", links), 10)
     wait_for_local_reads(cluster)
 
 
