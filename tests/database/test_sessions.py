@@ -10,6 +10,7 @@ import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
+from lab.report import wait_for
 from lab.settings import REPO
 
 COUNT = "echo $_SESSION['n'] = ($_SESSION['n'] ?? 0) + 1;"
@@ -106,6 +107,19 @@ def test_lost_connection_loses_no_write_and_overwrites_none(site, pool):
     assert pool.request(session, vip="192.0.2.2") == "3"
     assert "another request changed the session" in holder.communicate()[0]
     assert pool.request(session) == "4"
+
+
+def test_new_writer_that_lags_gives_no_old_session(site, pool):
+    session, client = pool.new(), [*site.members.client(2), "--unbuffered", "--skip-column-names"]
+    assert site.everywhere("SELECT version FROM sessions")
+    waiting = [*client, "--execute=SELECT 1 FROM information_schema.processlist WHERE user = 'shop' AND time > 0"]
+    with subprocess.Popen(client, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as pause:
+        print("FLUSH TABLES WITH READ LOCK; SELECT 'paused';", file=pause.stdin, flush=True)
+        assert pause.stdout.readline() == "paused\n"
+        assert pool.request(session) == "2"
+        reader = pool.start(session, "echo $_SESSION['n'];", vip="192.0.2.2")
+        wait_for("the read", lambda: reader.poll() is not None or subprocess.check_output(waiting), 20)
+    assert reader.communicate()[0] == "2"
 
 
 def test_refusal_is_a_warning_without_the_password(pool):

@@ -35,7 +35,10 @@ TIERS = {
             "web",
             "Web servers",
             ["nfs", "php", "apache", "nginx", "eaccelerator", "realserver"],
-            ["php*-fpm", "apache2", "nginx", "ha-web-scheduler", "ha-web-cache-lock", "ha-web-purge"],
+            [
+                *("php*-fpm", "apache2", "nginx", "ha-web-scheduler"),
+                *("ha-web-queue.socket", "ha-web-cache-lock", "ha-web-purge"),
+            ],
             {"nginx": 9113, "apache": 9117, "opcache": 9145},
         ),
         # No group of the inventory: virtual services name these hosts.

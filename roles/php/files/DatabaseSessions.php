@@ -18,7 +18,7 @@ final class DatabaseSessions implements \SessionHandlerInterface, \SessionUpdate
         . ' version BINARY(24) NOT NULL, expires BIGINT NOT NULL, data LONGBLOB NOT NULL, KEY (expires))';
     private const NO_TABLE = 1146;
     // The writer is gone, not ready, or has lost against another member.
-    private const PASSING = [1040, 1047, 1053, 1180, 1213, 1317, 1927, 2002, 2006, 2013];
+    private const PASSING = [1040, 1047, 1053, 1180, 1205, 1213, 1317, 1927, 2002, 2006, 2013];
     private const FAILOVER_S = 20;
     // An unchanged session is renewed no more often.
     private const RENEWAL_S = 60;
@@ -111,7 +111,9 @@ final class DatabaseSessions implements \SessionHandlerInterface, \SessionUpdate
 
     private function select(string $id): ?array
     {
-        $found = $this->run('SELECT version, expires, data FROM sessions WHERE name = ?', $this->name($id));
+        // A new writer may not yet have applied what the former has confirmed.
+        $current = 'SET STATEMENT wsrep_sync_wait = 1 FOR';
+        $found = $this->run("$current SELECT version, expires, data FROM sessions WHERE name = ?", $this->name($id));
         return $found->fetch(\PDO::FETCH_ASSOC) ?: null;
     }
 

@@ -43,7 +43,10 @@ def test_exporters_of_a_web_server() -> None:
     assert "--collector.filesystem" in node["arguments"] and "--collector.ipvs" not in node["arguments"]
     assert nginx["arguments"] == ["--web.listen-address=192.0.2.21:9113", "--nginx.scrape-uri=unix:/s:/status"]
     assert made["scrapers"] == ["192.0.2.11", "192.0.2.12", "192.0.2.21"]
-    assert made["units"] == ["php*-fpm", "apache2", "nginx", "ha-web-scheduler", "ha-web-cache-lock", "ha-web-purge"]
+    assert made["units"] == [
+        *("php*-fpm", "apache2", "nginx", "ha-web-scheduler"),
+        *("ha-web-queue.socket", "ha-web-cache-lock", "ha-web-purge"),
+    ]
 
 
 def test_only_members_of_the_database_read_its_folder() -> None:
