@@ -271,6 +271,8 @@ def _pool(entry: Entry, name: str, sessions: Sessions, time: int, slow: int) -> 
         "listen.group": owner,
         "listen.mode": "0660",
         **manager,
+        # Busy workers must not keep health checks and the database from the processor.
+        "process.priority": "5",
         "pm.max_requests": str(entry.integer("max_requests", (0, 10**9), 1000)),
         "request_terminate_timeout": f"{terminate}s",
         "ping.path": PING_PATH,
