@@ -52,10 +52,10 @@ def cluster(site):
     return site.cluster
 
 
-def everywhere(cluster, path, hosts=()):
+def everywhere(cluster, path, hosts=(), curl=CURL):
     """Status, state of the cache and content, by each server. Without a state it is from the brick."""
     urls = " ".join(shlex.quote(f"http://{cluster.address(host)}{path}") for host in hosts or cluster.web)
-    said = cluster.run(INSIDE, f"{CURL} --write-out '<<%{{http_code}} %header{{x-cache}}>>' {urls}")
+    said = cluster.run(INSIDE, f"{curl} --write-out '<<%{{http_code}} %header{{x-cache}}>>' {urls}")
     return {(int(status), cache, text) for text, status, cache in re.findall(r"(?s)(.*?)<<(\d+) (\w*)>>", said)}
 
 
@@ -233,6 +233,35 @@ def test_edits_show_on_all_servers_and_drafts_purge_nothing(cluster):
     edit("posts/1", "status=publish")
 
 
+def test_another_application_purges_and_its_ignored_names_change(site, cluster, tmp_path):
+    (tmp_path / "index.php").write_text("<?php @readfile('data/note');")
+    save = "<?php file_put_contents('data/note', $_POST['text']); touch('${HA_WEB_PURGE}');"
+    notes = {"name": "notes", "source": str(tmp_path), "server_names": ["notes.example.test"], "cache": "1h"}
+    notes |= {"shared": ["data"], "files": {"save.php": save}}
+    notes |= {"ignored_cookies": ["a_*"], "ignored_parameters": ["a_*"]}
+    curl = CURL.replace(NAME, "notes.example.test")
+
+    def ignored():
+        cluster.run(cluster.client, f"{curl} --fail --data text=old {cluster.vip}/save.php")
+        wait_for("the page", lambda: everywhere(cluster, "/", (), curl) == {(200, "HIT", "old")}, 20)
+        since = float(cluster.run(cluster.client, f"{curl} --data text=new {cluster.vip}/save.php; date +%s.%N"))
+        shows(cluster, "purge", since, lambda: everywhere(cluster, "/", (), curl) == {(200, "HIT", "new")})
+        asked = {f"?{x}": (f"/?{x}=1", (), curl) for x in ("a_1", "b")}
+        asked |= {x: ("/", (), f"{curl} --cookie {x}=1") for x in ("a_1", "b")}
+        return [name for name, how in asked.items() if "HIT" in {one[1] for one in everywhere(cluster, *how)}]
+
+    site.variables["ha_web_applications"].append(notes)
+    try:
+        site.run()
+        assert ignored() == ["?a_1", "a_1"]
+        del notes["ignored_cookies"]
+        notes["ignored_parameters"] = ["b"]
+        site.run("site", "--tags=nginx")
+        assert ignored() == ["?b"]
+    finally:
+        site.variables["ha_web_applications"].remove(notes)
+
+
 def refused(users):
     """Of two requests that have one session open while the writer changes, the later is told that it cannot write."""
     return [one for one in users.failed() if re.match("RefusedError(?!.*not written)", one.error)]
@@ -242,6 +271,10 @@ def test_sessions_move_to_the_database(site, cluster):
     count = f"{CURL} --cookie /tmp/jar --cookie-jar /tmp/jar '{cluster.vip}/count.php?in=session'"
     first = int(cluster.run(cluster.client, count))
     site.variables |= {"php_sessions": {"store": "database"}, "ha_web_monitor": True}
+    # The overload meets the default health checks. The lab's one processor needs more than 80 s for 200 requests.
+    site.variables["ha_web_request_time"] = 180
+    for service in site.variables["ha_web_virtual_services"]:
+        del service["check"]["interval"], service["check"]["timeout"]
     said = site.run("site", "--diff")
     secrets = re.findall("[0-9a-f]{32}", cluster.run("host1", "cat /etc/ha-web-php-sessions/pool-www.php"))
     assert [one in said for one in secrets] == [False, False]

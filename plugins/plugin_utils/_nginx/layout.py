@@ -21,6 +21,8 @@ def lines(declared: Declaration, parts: Mapping[str, Any]) -> list[str]:
     return [
         f"user {NGINX_USER} {WEB_USER};",
         "worker_processes auto;",
+        "# As GlusterFS, which would otherwise keep health checks from the processor.",
+        "worker_priority -5;",
         "worker_rlimit_nofile 16384;",
         "pid /run/nginx.pid;",
         f"error_log /var/log/nginx/error.log {declared.values['error_log_level']};",

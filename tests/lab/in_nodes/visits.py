@@ -19,7 +19,7 @@ import time
 from collections.abc import Iterator
 from contextlib import closing
 
-SITE, IN_A_VISIT, PATIENCE_S, LONGEST_S = "blog.example.test", 30, 120, 900
+SITE, IN_A_VISIT, PATIENCE_S, LONGEST_S = "blog.example.test", 30, 220, 1800
 PAST_THE_CACHE = {"Cookie": "ha_web_uncached=1"}
 Request = tuple[str, dict[str, str]]
 PRINTING = threading.Lock()

@@ -38,7 +38,7 @@ class Crowd:
         return self
 
     def __exit__(self, *_error: object) -> None:
-        self._program.end(180)
+        self._program.end(240)
         self._program.check()
 
     def __str__(self) -> str:
