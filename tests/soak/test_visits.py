@@ -360,4 +360,4 @@ def test_all_is_turned_off_again(site, cluster):
     assert pictures.failed + pages.failed == []
     assert counters(cluster, 10)["session"] == 10
     for host in cluster.web:
-        assert not cluster.run(host, "pgrep --full 'cache-[l]ock|scheduler [p]urge'; ls /run/ha-web-local-reads")
+        assert not cluster.run(host, "pgrep --full '/cache-[l]ock|scheduler [p]urge'; ls /run/ha-web-local-reads")
