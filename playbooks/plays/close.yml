@@ -86,6 +86,12 @@
         tasks_from: client
       tags: [nfs]
 
+    - name: Remove nginx's queue and cache lock
+      ansible.builtin.import_role:
+        name: lvs.ha_web.nginx
+        tasks_from: retire
+      tags: [nginx]
+
     - name: Remove VIPs, tunnels and routes
       ansible.builtin.import_role:
         name: lvs.ha_web.realserver
