@@ -43,7 +43,7 @@ def is_drained(cluster: Cluster, node: str) -> bool:
 
 def download_until(cluster: Cluster, server: str, done: Callable[[], bool]) -> None:
     """One download lasts for seven minutes, so a slow machine needs several."""
-    while True:
+    while not done():
         with download(cluster, server), suppress(LabError):
             wait_for(f"the drain of {server}", done, 360, 1)
             return
