@@ -135,7 +135,7 @@ bench-php: venv ## what the opcode cache gains and costs, as ratios (6 minutes)
 bench-pages: venv ## WordPress through the VIP, with and without its cache, beside Debian's nginx and PHP-FPM (12 minutes)
 	@$(LAB) run .venv/bin/python -m lab.bench.pages --inventory tests/lab/bench/wordpress --out build/bench-pages
 
-bench-visits: venv ## CPU time of pictures, visits, sessions and uploads on three hosts, beside one plain server (35 minutes)
+bench-visits: venv ## CPU time of pictures, visits, sessions and uploads on three hosts, beside one plain server (30 minutes)
 	@$(LAB) run .venv/bin/python -m lab.bench.visits $(ARGS)
 
 bench-backup: venv ## import, backup, proof and restore beside the bare tools: make bench-backup ARGS="--sizes 1 --no-s3"
