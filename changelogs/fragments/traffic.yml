@@ -16,7 +16,7 @@ minor_changes:
   - The database frees the locks of a client whose host has been silent for 15 s.
 bugfixes:
   - Requests for which Apache has no worker wait in a queue. They got 502, as did parts of a large gallery.
-  - A busy processor no longer fails health checks. nginx runs with the nice value -5; PHP's pools, tasks and workers
-    with 5.
+  - Health checks get the processor before pages, so that overload does not eject servers. nginx runs with the nice
+    value -5; PHP's pools, tasks and workers with 5.
   - Simultaneous first uploads of a month succeed in WordPress, which gets the must-use plugin "Shared uploads".
     On replicated storage they could leave the month's folder in split brain.
