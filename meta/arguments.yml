@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # The arguments of all playbooks. The check, the lookup lvs.ha_web.argument and docs/playbooks.md come from this file.
-#   options   as in a role's argument_specs, and: min, max; mistaken, the names that people try in its place
+#   options   as in a role's argument_specs, and: min, max; mistaken, the names that people try in its place;
+#             explicit, for a name that inventories have for other things, and that counts only from -e or an import
 #   borrows   the options of other playbooks that it reads too
 #   instead   what to do for those who give a variable of a topic in plugin_utils/_arguments/guesses.py
 ---
@@ -16,7 +17,7 @@ site:
   borrows: [drain_timeout, drain_reload, drain_force, drain_services, restore_timeout, restore_services]
   instead:
     application: site works on all applications. To release one, run lvs.ha_web.deploy -e application=NAME.
-    undo: &rollback To return to an application's release before, run lvs.ha_web.deploy -e back=true.
+    undo: &rollback To return to an application's release before, run lvs.ha_web.rollback.
 
 validate:
   description: Checks the inventory and summarises it. It contacts no host, and takes the arguments of C(site).
@@ -30,7 +31,7 @@ deploy:
       type: list
       mistaken: &application [app, app_name, name]
     back:
-      description: Return to the release before.
+      description: Return to the release before, as C(rollback) does.
       type: bool
       default: false
     return_timeout:
@@ -42,10 +43,29 @@ deploy:
   borrows: [restore_timeout]
   instead:
     host: &together All web servers switch together. To take one out of the pool, run lvs.ha_web.drain -e node=NAME.
-    undo: For the release before, write -e back=true.
+    undo: *rollback
     release: &source >-
-      deploy releases what the source in ha_web_applications holds. For the release before, write -e back=true.
+      deploy releases what the source in ha_web_applications holds. For an earlier one, run lvs.ha_web.rollback.
     version: *source
+
+rollback:
+  description: Returns an application to an earlier release. See L(Applications, applications.md).
+  options:
+    application:
+      description: The application. Required if there are several.
+      type: list
+      mistaken: *application
+    release:
+      description: >-
+        A release that the servers have kept, such as C(v2.1-3fa9c210), or either half of that name. By default the one
+        before the live one.
+      explicit: true
+      mistaken: [to, rollback_to, version, revision, rev, ref, tag, commit, steps]
+  borrows: [return_timeout, restore_timeout]
+  instead:
+    host: *together
+    undo: rollback always goes back. Leave it out.
+    database: &data To restore data, run lvs.ha_web.backup_restore -e restore_database=NAME.
 
 maintenance:
   description: Has all web servers answer with a page and status 503. See L(Maintenance, applications.md#maintenance).
@@ -86,7 +106,7 @@ run:
       type: bool
       default: false
     servers:
-      description: On how many web servers it runs. C(--limit) says which.
+      description: On how many web servers it runs.
       choices: [one, all]
       default: one
       mistaken: [all, everywhere]
@@ -95,6 +115,12 @@ run:
       type: int
       min: 1
       mistaken: [timeout]
+    node:
+      description: The web servers to run it on, each of them.
+      type: list
+      explicit: true
+  instead:
+    host: &name_nodes Write -e node=NAME.
 
 clear_cache:
   description: Purges the cached pages of applications. See L(Page cache, page-cache.md).
@@ -103,7 +129,7 @@ clear_cache:
 
 drain:
   description: >-
-    Takes real servers out of the pool, until C(restore) puts them back. See L(Draining, operating.md#draining).
+    Takes real servers out of the pool, until C(undrain) puts them back. See L(Draining, operating.md#draining).
   options:
     node: &node
       description: The real servers.
@@ -127,12 +153,11 @@ drain:
       type: list
       default: []
   instead:
-    host: &name_nodes Write -e node=NAME.
-    undo: To put a server back, run lvs.ha_web.restore -e node=NAME.
+    host: *name_nodes
+    undo: To put a server back, run lvs.ha_web.undrain -e node=NAME.
 
-restore:
-  description: >-
-    Puts drained servers back into the pool. Data is restored by C(backups). See L(Draining, operating.md#draining).
+undrain: &undrain
+  description: Puts drained servers back into the pool. See L(Draining, operating.md#draining).
   options:
     node: *node
     restore_timeout:
@@ -145,13 +170,17 @@ restore:
       type: list
       default: []
     weight:
-      description: The server's weight until the next restore. By default the declared one.
+      description: The server's weight until the next undrain. By default the declared one.
       type: int
       min: 0
   instead:
     host: *name_nodes
     undo: To take a server out of the pool, run lvs.ha_web.drain -e node=NAME.
-    database: This playbook ends a drain. To restore data, run lvs.ha_web.backups -e restore_database=NAME.
+    database: *data
+
+restore:
+  <<: *undrain
+  description: The older name of C(undrain). Data is restored by C(backup_restore).
 
 rolling_update:
   description: >-
@@ -163,6 +192,10 @@ rolling_update:
         V(database), V(replicated_storage) or V(storage). Clients wait while a storage host restarts its NFS server.
       default: web
       mistaken: [group]
+    node:
+      description: The hosts of the tier to update. All by default.
+      type: list
+      explicit: true
     batch:
       description: How many web servers at once. It is never all servers of a service.
       type: int
@@ -182,7 +215,7 @@ rolling_update:
       type: list
   borrows: [drain_timeout, drain_reload, drain_force, drain_services, restore_timeout, restore_services, weight]
   instead:
-    host: Choose the tier with -e tier=NAME, and hosts of it with --limit.
+    host: Choose the tier with -e tier=NAME, and hosts of it with -e node=NAME.
     database: For the members of the database, write -e tier=database.
 
 switchover:
@@ -207,12 +240,15 @@ rehearse_failover:
       type: bool
       default: false
     rehearse_kill:
-      description: What to break. By default V(keepalived), with O(rehearse_node) V(interface).
+      description: What to break. By default V(keepalived), with O(node) V(interface).
       choices: [keepalived, interface, host]
       mistaken: [fault]
-    rehearse_node:
+    node:
       description: The host to break. By default the holder of the VIP.
+      explicit: true
       mistaken: [host]
+    rehearse_node:
+      description: The older name of O(node).
     rehearse_director:
       description: The director to break. A backup is refused, because no client would notice.
     rehearse_probe:
@@ -278,7 +314,7 @@ rehearse_failover:
     rehearse_power_on:
       description: The command that starts the host again.
   instead:
-    host: To choose the host that is broken, write -e rehearse_node=NAME.
+    host: To choose the host that is broken, write -e node=NAME.
     database: To break the database's writer, run lvs.ha_web.database_rehearse.
 
 database_switchover:
@@ -324,7 +360,7 @@ database_recover:
       mistaken: [exclude, except, skip, ignore]
   instead:
     host: It starts from the member with the newest data. To leave one out, write -e without=NAME.
-    database: It starts all databases. To restore one, run lvs.ha_web.backups -e restore_database=NAME.
+    database: It starts all databases. To restore one, run lvs.ha_web.backup_restore -e restore_database=NAME.
 
 database_rehearse:
   description: Breaks the database's writer, and measures what clients see. See L(Rehearsal, database.md#rehearsal).
@@ -339,21 +375,11 @@ database_rehearse:
       default: mariadb
       mistaken: [fault]
   instead:
-    host: It breaks the writer. To break another host, run lvs.ha_web.rehearse_failover -e rehearse_node=NAME.
+    host: It breaks the writer. To break another host, run lvs.ha_web.rehearse_failover -e node=NAME.
 
-backups:
-  description: Lists the backups, makes or proves one, or restores. See L(Backups, backups.md).
-  options:
-    backup_now:
-      description: Make a backup.
-      type: bool
-      default: false
-      mistaken: [backup]
-    prove_now:
-      description: Prove that the newest backup restores.
-      type: bool
-      default: false
-      mistaken: [prove, proof, verify, verify_now]
+backup_restore:
+  description: Restores a database, a folder or the whole site from a backup. See L(Backups, backups.md).
+  options: &restores
     restore_database:
       description: The database to restore.
       mistaken: [db, db_name, restore_db]
@@ -380,11 +406,82 @@ backups:
       type: bool
       default: true
   borrows: *site
-  instead:
-    host: Backups are of the whole cluster. To end a drain, run lvs.ha_web.restore -e node=NAME.
+  instead: &of_backups
+    host: Backups are of the whole cluster. To end a drain, run lvs.ha_web.undrain -e node=NAME.
     application: &what Say what to restore, with -e restore_database=NAME, restore_folder=PATH or restore_site=true.
     undo: *what
     release: *rollback
+
+backups:
+  description: >-
+    Lists the backups, or makes or proves one. It also restores, as C(backup_restore) does. See L(Backups, backups.md).
+  options:
+    backup_now:
+      description: Make a backup.
+      type: bool
+      default: false
+      mistaken: [backup]
+    prove_now:
+      description: Prove that the newest backup restores.
+      type: bool
+      default: false
+      mistaken: [prove, proof, verify, verify_now]
+    <<: *restores
+  borrows: *site
+  instead: *of_backups
+
+status:
+  description: Shows the cluster on one screen, and fails if it has a fault. See L(Status and logs, status.md).
+  options:
+    node:
+      description: The host to ask. By default the first that answers.
+      type: list
+      explicit: true
+    status_json:
+      description: A file on the controller for the result as JSON.
+      type: path
+  instead:
+    host: *name_nodes
+
+logs:
+  description: Shows the logs of all hosts, merged by time. See L(Logs, status.md#logs).
+  options:
+    application:
+      description: Only the logs of this application.
+      explicit: true
+      mistaken: *application
+    tier:
+      description: Only the logs of this tier.
+      choices: [directors, web, servers, routers, database, arbitrator, storage, replicated_storage, monitor]
+      explicit: true
+      mistaken: [group, role, service, unit]
+    node:
+      description: Only the logs of these hosts.
+      type: list
+      explicit: true
+    lines:
+      description: How many of the last entries.
+      type: int
+      min: 1
+      max: 10000
+      default: 50
+      explicit: true
+      mistaken: ["n", tail, last]
+    since:
+      description: How far back, such as V(30m) or V(2h), or a time in UTC such as V(2030-01-31T14:30).
+      default: 1d
+      explicit: true
+      mistaken: [from]
+    requests:
+      description: With nginx's line for each request.
+      type: bool
+      default: false
+      explicit: true
+      mistaken: [access]
+  instead:
+    host: *name_nodes
+    database: Write -e tier=database.
+    follow: A playbook cannot follow logs. Run ha-web logs --follow on a host.
 
 audit:
   description: Compares every node with the inventory, and changes nothing. See L(Audit, audit.md).

@@ -20,6 +20,7 @@
   vars:
     audit_node: "{{ ha_web_topology.nodes[inventory_hostname] | default({'roles': [], 'exports': []}) }}"
     audit_roles: {}
+    __node_in_cluster: true
     # Nothing is installed, so nothing need be known of packages.
     packages_installed: {}
   tasks:
@@ -41,7 +42,7 @@
 
     - name: Audit each role
       ansible.builtin.include_tasks: tasks/audit_role.yml
-      loop: "{{ audit_node.roles }}"
+      loop: "{{ audit_node.roles and audit_node.roles + ['node'] }}"
       loop_control:
         loop_var: audit_role
 

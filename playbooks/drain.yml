@@ -11,7 +11,7 @@
   tags: [always]
   vars:
     multiple_clusters: true
-    works_on: "{{ lookup('lvs.ha_web.argument', 'node') or [] }}"
+    works_on: "{{ lookup('lvs.ha_web.argument', 'node', of='drain') or [] }}"
 
 - name: Compare the arguments with the inventory
   hosts: all
@@ -21,7 +21,7 @@
       ansible.builtin.import_tasks: tasks/check_node_names.yml
 
 - name: Drain servers one at a time
-  hosts: "{{ lookup('lvs.ha_web.argument', 'node') or [] }}"
+  hosts: "{{ lookup('lvs.ha_web.argument', 'node', of='drain') or [] }}"
   gather_facts: false
   serial: 1
   any_errors_fatal: true

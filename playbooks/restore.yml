@@ -6,31 +6,5 @@
   ansible.builtin.import_playbook: plays/arguments.yml
   vars: {__playbook: restore}
 
-- name: Validate the topology
-  ansible.builtin.import_playbook: plays/topology.yml
-  tags: [always]
-  vars:
-    multiple_clusters: true
-    works_on: "{{ lookup('lvs.ha_web.argument', 'node') or [] }}"
-
-- name: Compare the arguments with the inventory
-  hosts: all
-  gather_facts: false
-  tasks:
-    - name: Check the node names
-      ansible.builtin.import_tasks: tasks/check_node_names.yml
-
-- name: Restore servers one at a time
-  hosts: "{{ lookup('lvs.ha_web.argument', 'node') or [] }}"
-  gather_facts: false
-  serial: 1
-  any_errors_fatal: true
-  # Modules are unpacked in memory, so a full disk does not stop them.
-  environment: {TMPDIR: /dev/shm}
-  tasks:
-    - name: Enable the server
-      ansible.builtin.import_tasks: tasks/enable.yml
-
-    - name: Show the result
-      ansible.builtin.debug:
-        msg: "{{ restore_report }}"
+- name: Put drained servers back into the pool
+  ansible.builtin.import_playbook: plays/undrain.yml

@@ -11,12 +11,14 @@
   tags: [always]
   vars:
     works_on: "{{ ha_web_topology.groups[lookup('lvs.ha_web.argument', 'tier')] | default([]) }}"
+    named_nodes: &nodes "{{ lookup('lvs.ha_web.argument', 'node', of='rolling_update') }}"
 
 - name: Compare the arguments with the inventory
   hosts: all
   gather_facts: false
   vars:
     tiers: "{{ ha_web_topology.tiers | selectattr('roles') | items2dict('name', 'roles') }}"
+    update_nodes: *nodes
     wanted: "{{ lookup('lvs.ha_web.argument', 'tier') }}"
   tasks:
     - name: Check tier, batch and update_tasks
@@ -49,7 +51,7 @@
         key: ha_web_update_{{ 'routers' if 'keepalived' in __update_roles
           else 'database' if wanted == 'database' else 'servers' }}
       changed_when: false
-      when: inventory_hostname in ha_web_topology.groups[wanted]
+      when: inventory_hostname in (update_nodes or ha_web_topology.groups[wanted])
 
 - name: Order the members of the database
   hosts: "{{ ['ha_web_update_database'] | select('in', groups) }}"

@@ -10,6 +10,7 @@
   ansible.builtin.import_playbook: plays/topology.yml
   vars:
     works_on: "{{ ha_web_topology.groups.web }}"
+    named_nodes: &nodes "{{ lookup('lvs.ha_web.argument', 'node', of='run') }}"
 
 - name: Run a command as an application
   hosts: "{{ ['web'] | select('in', groups) }}"
@@ -18,6 +19,7 @@
   vars:
     application_names: "{{ __chosen }}"
     run_installs: "{{ lookup('lvs.ha_web.argument', 'install') }}"
+    run_nodes: *nodes
     run_line: "{{ lookup('lvs.ha_web.argument', 'command') or '' }}"
   tasks:
     - name: Compare the arguments with the applications
@@ -29,6 +31,10 @@
           - broken: "{{ run_installs == (run_line != '') }}"
             words: Give either a command, as in -e "command='php artisan about'", or -e install=true.
 
+    - name: Leave out the servers that are not named
+      ansible.builtin.meta: end_host
+      when: run_nodes is truthy and inventory_hostname not in run_nodes
+
     - name: Run the command
       ansible.builtin.include_role:
         name: lvs.ha_web.application
@@ -38,4 +44,5 @@
           operation: "{{ run_installs | ternary('install', 'run') }}"
           command: "{{ run_line }}"
           timeout: "{{ lookup('lvs.ha_web.argument', 'command_timeout') or 0 }}"
-          everywhere: "{{ lookup('lvs.ha_web.argument', 'servers') == 'all' and not run_installs }}"
+          everywhere: "{{ (run_nodes is truthy or lookup('lvs.ha_web.argument', 'servers') == 'all')
+            and not run_installs }}"

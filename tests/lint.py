@@ -23,6 +23,14 @@ ENVIRONMENT = {
     "NO_COLOR": "1",
 }
 
+
+def shell_scripts() -> list[str]:
+    """Return the files that begin as one."""
+    search = ["git", "grep", "--untracked", "--line-number", "-I", "^#!.*sh$"]
+    lines = subprocess.check_output(search, cwd=REPO, text=True).splitlines()
+    return [line.partition(":")[0] for line in lines if ":1:#!" in line]
+
+
 TOOLS: dict[str, tuple[str, ...]] = {
     "ansible-lint": ("ansible-lint", "--offline", "-q"),
     "yamllint": ("yamllint", "--strict", "."),
@@ -33,21 +41,7 @@ TOOLS: dict[str, tuple[str, ...]] = {
         *("-p", "ansible_collections.lvs.ha_web.plugins"),
     ),
     "mypy tests": ("mypy", "-p", "lab"),
-    "mypy monitor": ("mypy", "-p", "ha_web_monitor"),
-    "mypy exporter": (
-        *("mypy", "--explicit-package-bases"),
-        *(f"roles/keepalived/files/{name}.py" for name in ("reset", "show", "vrrp_guard")),
-        *(f"roles/exporter/files/{name}.py" for name in ("disks", "htaccess", "ipvs", "notify", "states")),
-        *(f"roles/exporter/files/{name}.py" for name in ("textfile", "units")),
-    ),
-    "mypy scheduler": ("mypy", "-p", "ha_web_scheduler"),
-    "mypy acme": ("mypy", "--explicit-package-bases", "-p", "ha_web_acme"),
-    "mypy glusterfs": (
-        *("mypy", "roles/handover/files/shutdown.py"),
-        *(f"roles/glusterfs/files/{name}.py" for name in ("local_reads", "watch")),
-    ),
-    "mypy nginx": ("mypy", *(f"roles/nginx/files/{name}.py" for name in ("cache_lock", "request_queue"))),
-    "mypy mariadb": ("mypy", *map(str, sorted(REPO.glob("roles/mariadb/files/*.py")))),
+    "mypy nodes": ("mypy", "-p", "ha_web"),
     "mypy tools": (
         *("mypy", "tests/docsite/build.py", "tests/docsite/check.py"),
         *map(str, sorted(REPO.glob("tests/*.py"))),
@@ -55,7 +49,7 @@ TOOLS: dict[str, tuple[str, ...]] = {
     "codespell": ("codespell",),
     "reuse": ("reuse", "lint", "--quiet"),
     "changelog": ("antsibull-changelog", "lint"),
-    "shell": ("bash", "-n", "tests/lab/bootstrap", ".ci/run"),
+    "shellcheck": ("shellcheck", *shell_scripts()),
 }
 
 
@@ -63,11 +57,7 @@ def tool(command: tuple[str, ...]) -> str:
     """Run a tool; return its words when it finds something, else nothing."""
     environment = dict(ENVIRONMENT)
     if command[0] == "mypy":
-        folders = (
-            "roles/monitor/files/service",
-            *(f"roles/{one}/files" for one in ("acme", "exporter", "mariadb", "scheduler")),
-        )
-        environment["MYPYPATH"] = ":".join(str(REPO / one) for one in (".collections", "tests", *folders))
+        environment["MYPYPATH"] = ":".join(str(REPO / one) for one in (".collections", "tests", "roles/node/files"))
     done = subprocess.run(command, cwd=REPO, env=environment, capture_output=True, text=True, check=False)
     return (done.stdout + done.stderr).strip() or "failed in silence" if done.returncode else ""
 

@@ -107,6 +107,8 @@ def _description(option: Spec) -> str:
         text += "<br>One of " + ", ".join(_code(_flow(choice)) for choice in choices) + "."
     if "min" in option:
         text += f"<br>From {option['min']} to {option['max']}." if "max" in option else f"<br>At least {option['min']}."
+    if option.get("explicit"):
+        text += "<br>Not read from the inventory."
     if aliases := option.get("aliases"):
         text += "<br>Also called " + ", ".join(_code(alias) for alias in aliases) + "."
     return text

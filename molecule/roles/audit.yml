@@ -16,7 +16,7 @@
   tasks:
     - name: Audit each role
       ansible.builtin.include_tasks: ../../playbooks/tasks/audit_role.yml
-      loop: "{{ lab_roles[inventory_hostname] }}"
+      loop: "{{ lab_roles[inventory_hostname] + ['node'] }}"
       loop_control:
         loop_var: audit_role
 

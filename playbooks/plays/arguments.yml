@@ -10,5 +10,6 @@
     - name: Check the arguments
       lvs.ha_web.arguments:
         playbook: "{{ __playbook }}"
+      register: __arguments
       run_once: true
       tags: [always]

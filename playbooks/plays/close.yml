@@ -133,3 +133,9 @@
         name: lvs.ha_web.firewall
         tasks_from: remove
       tags: [firewall]
+
+    - name: Remove the command ha-web
+      ansible.builtin.include_role:
+        name: lvs.ha_web.node
+        tasks_from: uninstall
+      when: inventory_hostname not in ha_web_topology.groups.all

@@ -6,6 +6,13 @@
   hosts: "{{ groups | lvs.ha_web.cluster_groups }}"
   gather_facts: false
   tasks:
+    - name: Configure ha-web status
+      ansible.builtin.import_role:
+        name: lvs.ha_web.node
+        tasks_from: status
+      tags: [status, exporter, monitor]
+      when: inventory_hostname in ha_web_topology.groups.all
+
     - name: Deploy the exporters
       ansible.builtin.include_role:
         name: lvs.ha_web.exporter

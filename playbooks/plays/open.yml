@@ -25,6 +25,18 @@
       ansible.builtin.include_tasks: ../tasks/hold_new_server.yml
       when: "'deployed' not in ha_web_traces.stdout_lines and not ansible_check_mode"
 
+# Processes go on with the one before, until their roles restart them.
+- name: Install the command ha-web
+  hosts: "{{ groups | lvs.ha_web.cluster_groups }}"
+  gather_facts: false
+  tags: [always]
+  tasks:
+    - name: Install the command ha-web
+      ansible.builtin.import_role:
+        name: lvs.ha_web.node
+        tasks_from: install
+      when: inventory_hostname in ha_web_topology.groups.all and 'uninstall' not in ansible_run_tags
+
 # All at once, and before any keepalived starts: directors that do not hear each other all become master.
 - name: Open the firewalls
   hosts: "{{ groups | lvs.ha_web.cluster_groups }}"

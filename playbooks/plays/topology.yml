@@ -2,6 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # Every playbook that works on a cluster imports it.
 #   works_on           hosts of which the playbook needs one at least
+#   named_nodes        those of them that the operator has named
 #   multiple_clusters  whether it can work on several clusters in one run
 # The role is included, not imported: the check of its arguments has the tag always, and would be part of every run of
 # site.yml, which also imports uninstall.yml.
@@ -24,6 +25,17 @@
           was changed. Run it without the limit.
       run_once: true
       when: ansible_limit is defined and works_on | default([]) | intersect(groups['all']) | length > 0
+
+    - name: Check the node names
+      lvs.ha_web.assert:
+        that: named_nodes is subset(possible)
+        fail_msg: >-
+          node names {{ named_nodes | difference(possible) | join(', ') }}, and this run can work only on
+          {{ possible | join(', ') or 'no host' }}. Nothing was changed. Name one of those.
+      run_once: true
+      when: named_nodes | default(none) is truthy
+      vars:
+        possible: "{{ works_on | select('in', ansible_play_hosts_all) }}"
 
     - name: Check that the run has only one cluster
       lvs.ha_web.assert:

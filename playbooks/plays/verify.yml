@@ -38,6 +38,11 @@
   gather_facts: false
   tags: [always]
   tasks:
+    - name: Remove the programs of earlier releases
+      ansible.builtin.import_role:
+        name: lvs.ha_web.node
+        tasks_from: prune
+
     - name: Release the claim
       ansible.builtin.import_tasks: ../tasks/release_claim.yml
 

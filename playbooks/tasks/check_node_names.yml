@@ -8,7 +8,7 @@
     fail_msg: "{{ wrong }} Real servers are: {{ servers | join(', ') }}."
   run_once: true
   vars:
-    named: "{{ lookup('lvs.ha_web.argument', 'node') }}"
+    named: "{{ lookup('lvs.ha_web.argument', 'node', of='drain') }}"
     clusters: "{{ [ha_web_topology] + named | intersect(ansible_play_hosts)
       | map('extract', hostvars, 'ha_web_topology') | list }}"
     servers: "{{ clusters | map(attribute='virtual_services') | flatten | map(attribute='real_servers') | flatten

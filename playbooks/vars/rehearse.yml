@@ -15,7 +15,8 @@ __rehearse_read: |
 __rehearse_folder: /run/ha-web-rehearsal
 __rehearse_watch: ha-web-rehearsal-watch
 
-__rehearse_node: "{{ lookup('lvs.ha_web.argument', 'rehearse_node') | default('', true) | trim }}"
+__rehearse_node: "{{ [lookup('lvs.ha_web.argument', 'node', of='rehearse_failover'),
+  lookup('lvs.ha_web.argument', 'rehearse_node')] | select | map('trim') | unique | join(' and ') }}"
 __rehearse_hosts: "{{ (ha_web_topology.groups.directors + [__rehearse_node] | select('in', ha_web_topology.groups.all))
   | unique }}"
 __rehearse_options:

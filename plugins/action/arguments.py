@@ -12,6 +12,7 @@ from ansible.plugins.action import ActionBase
 
 from ..plugin_utils._ansible_private import given_variables
 from ..plugin_utils._arguments.check import Run, errors
+from ..plugin_utils._arguments.declared import options
 from ..plugin_utils._failures import RefusalError
 
 
@@ -27,4 +28,4 @@ class ActionModule(ActionBase):
         run = Run(given["playbook"], given_variables(self._task), tags, context.CLIARGS, self._templar, self._loader)
         if words := errors(run):
             raise RefusalError(words)
-        return {"changed": False}
+        return {"changed": False, "explicit": [name for name in options(run.playbook) if name in run.given]}

@@ -66,7 +66,7 @@ def _plans(
         try:
             its = agreed(moving.get(one.name, []), wanted, copy, given.get("absent", []))
             refuse_second_installation(one, seen[one.name], given.get("absent", []))
-            made = plan(one, wanted, seen[one.name], given["hosts"], folder, moves=its)
+            made = plan(one, wanted, seen[one.name], given["hosts"], folder, moves=its, named=given.get("release", ""))
             made = with_former_maintenance(made, seen, rename, given["hosts"])
             yield asdict(with_secret(made, one, seen, former.get(one.name, [])))
         except ReleaseError as error:

@@ -23,6 +23,7 @@ from ..plugin_utils._inventory_errors import topology, topology_errors
 from ..plugin_utils._inventory_sources import all_hosts
 from ..plugin_utils._keepalived.pool import changes
 from ..plugin_utils._monitor import monitor_peer_secret, monitor_urls
+from ..plugin_utils._node.logs import merged_logs
 from ..plugin_utils._php.role import php_settings
 from ..plugin_utils._release.plan import up_to_date
 from ..plugin_utils._steps.footprint import of_role as footprint
@@ -68,6 +69,7 @@ class FilterModule:
             "drain_report": drain_report,
             "footprint": footprint,
             "interface_with": interface_with,
+            "merged_logs": merged_logs,
             "monitor_peer_secret": monitor_peer_secret,
             "monitor_urls": monitor_urls,
             "php_settings": php_settings,

@@ -43,7 +43,8 @@ from ..plugin_utils._arguments.declared import argument, options, owners
 class LookupModule(LookupBase):  # type: ignore[misc]
     def run(self, terms: list[str], variables: Any = None, **given: Any) -> list[Any]:
         [name] = terms
+        explicit = (variables or {}).get("__arguments", {}).get("explicit", ())
         try:
-            return [argument(name, options(given.get("of") or owners(name)[0])[name], self._templar)]
+            return [argument(name, options(given.get("of") or owners(name)[0])[name], self._templar, explicit)]
         except ValueError as error:
             raise AnsibleLookupError(f"{name} {error}") from None

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 import errno
 import os
-import tempfile
 
 
 def is_read_only(folder: str) -> bool:
@@ -52,7 +51,9 @@ def replace(
     Raises:
         OSError: the file is whole, and may be the old one.
     """
-    handle, temporary = tempfile.mkstemp(dir=os.path.dirname(path), prefix=".")
+    # The module tempfile would cost each daemon a megabyte.
+    temporary = os.path.join(os.path.dirname(path), f".{os.urandom(8).hex()}")
+    handle = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
     try:
         with os.fdopen(handle, "wb") as file:
             file.write(text.encode() if isinstance(text, str) else text)

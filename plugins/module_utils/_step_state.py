@@ -10,6 +10,7 @@ An answer has ``done``, and as far as they apply:
     files     those of a directory that is purged
     readers   the units that read it and run; unread: those of them that have not, since it was written
     reload    systemd has to read a unit's files; disabled: it is not enabled yet; lapsed: its status fails
+    replaced  a unit's program is newer than its process
 """
 
 from __future__ import annotations
@@ -55,6 +56,7 @@ def _answer(wanted: Wanted, checksum: str | None, units: Mapping[str, Properties
             **unit(wanted, found),
             "lapsed": bool(active and wanted["status"] and run(["sh", "-c", wanted["status"]], False)[0]),
             "outdated": bool(active and wanted["watch"] and outdated(wanted["watch"], found[_READ["read_by"]])),
+            "replaced": bool(active and _is_newer(wanted.get("program", ""), found[_READ["read_by"]])),
         }
     if kind in _KINDS:
         return _path(wanted, checksum)
@@ -180,14 +182,16 @@ def readers(wanted: Wanted, units: Mapping[str, Properties]) -> Answer:
     }
     if not since:
         return {}
-    written = 0.0
-    if wanted["kind"] == "file" and os.path.exists(wanted["path"]):
-        found = os.stat(wanted["path"])
-        # The first may be of another machine's clock.
-        written = min(found.st_mtime, found.st_ctime)
-    # After a clock has been set back, no reload would be late enough.
-    unread = [name for name, text in since.items() if text and _seconds(text) < written <= time.time()]
+    unread = [name for name, text in since.items() if wanted["kind"] == "file" and _is_newer(wanted["path"], text)]
     return {"readers": list(since), "unread": unread}
+
+
+def _is_newer(path: str, timestamp: str) -> bool:
+    if not timestamp or not os.path.exists(path):
+        return False
+    found = os.stat(path)
+    # The first may be of another machine's clock. After a clock has been set back, no reload would be late enough.
+    return _seconds(timestamp) < min(found.st_mtime, found.st_ctime) <= time.time()
 
 
 def outdated(folders: Iterable[str], reloaded: str) -> bool:

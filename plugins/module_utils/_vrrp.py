@@ -9,7 +9,8 @@ import socket
 import struct
 import time
 from collections.abc import Iterator
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack, contextmanager, suppress
+from ipaddress import ip_address
 from typing import Any, NamedTuple
 
 PROTOCOL = 112
@@ -30,6 +31,16 @@ class Advert(NamedTuple):
     priority: int
     advert_interval: float
     addresses: tuple[str, ...]
+    password: bytes = b""
+
+
+class Heard(NamedTuple):
+    """An advert as it has arrived."""
+
+    family: str
+    source: str
+    multicast: bool
+    advert: Advert
 
 
 class Speaker(NamedTuple):
@@ -43,6 +54,7 @@ class Speaker(NamedTuple):
     def as_dict(self) -> dict[str, Any]:
         """Return it as plain data."""
         content = {"source": self.source, "family": self.family, "adverts": self.adverts, **self.advert._asdict()}
+        del content["password"]
         return {**content, "addresses": list(self.advert.addresses)}
 
 
@@ -65,7 +77,8 @@ def parse(payload: bytes, family: str) -> Advert:
         raise MalformedError(f"{count} addresses in {len(payload)} bytes")
     places = range(8, 8 + count * size, size)
     addresses = tuple(socket.inet_ntop(domain, payload[place : place + size]) for place in places)
-    return Advert(version, vrid, priority, interval, addresses)
+    password = payload[-8:].rstrip(b"\0") if version == 2 and fifth else b""
+    return Advert(version, vrid, priority, interval, addresses, password)
 
 
 def listen(interface: str, seconds: float) -> list[Speaker]:
@@ -74,44 +87,52 @@ def listen(interface: str, seconds: float) -> list[Speaker]:
     Raises:
         OSError: the interface does not exist, or the caller may not listen.
     """
-    index = socket.if_nametoindex(interface)
+    index, end = socket.if_nametoindex(interface), time.monotonic() + seconds
     heard: dict[tuple[str, str, int], Speaker] = {}
-    with ExitStack() as stack:
-        ears = {stack.enter_context(_ear("ipv4", interface, index)): "ipv4"}
-        with suppress(OSError):  # a host without IPv6
-            ears[stack.enter_context(_ear("ipv6", interface, index))] = "ipv6"
-        for family, source, payload in _packets(ears, time.monotonic() + seconds):
-            try:
-                advert = parse(payload, family)
-            except MalformedError:
-                continue
-            key = (family, source, advert.vrid)
-            heard[key] = Speaker(source, family, advert, heard[key].adverts + 1 if key in heard else 1)
+    with sockets(interface) as ears:
+        join(ears, index)
+        while (left := end - time.monotonic()) > 0:
+            for family, source, _multicast, advert in receive(ears, left):
+                key = (family, source, advert.vrid)
+                heard[key] = Speaker(source, family, advert, heard[key].adverts + 1 if key in heard else 1)
     return [heard[key] for key in sorted(heard)]
 
 
-def _ear(family: str, interface: str, index: int) -> socket.socket:
-    ear = socket.socket(socket.AF_INET if family == "ipv4" else socket.AF_INET6, socket.SOCK_RAW, PROTOCOL)
-    try:
-        ear.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, interface.encode() + b"\0")
-        if family == "ipv4":
-            group = struct.pack("@4s4si", socket.inet_aton(GROUPS[family]), b"\0" * 4, index)
-            ear.setsockopt(socket.IPPROTO_IP, socket.IP_ADD_MEMBERSHIP, group)
+@contextmanager
+def sockets(interface: str = "") -> Iterator[list[socket.socket]]:
+    """Yield one for each family, on an interface or on all."""
+    with ExitStack() as stack:
+        ears = [stack.enter_context(socket.socket(socket.AF_INET, socket.SOCK_RAW, PROTOCOL))]
+        with suppress(OSError):  # a host without IPv6
+            ears.append(stack.enter_context(socket.socket(socket.AF_INET6, socket.SOCK_RAW, PROTOCOL)))
+            ears[1].setsockopt(socket.IPPROTO_IPV6, socket.IPV6_RECVPKTINFO, 1)
+        for ear in ears if interface else ():
+            ear.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, interface.encode() + b"\0")
+        yield ears
+
+
+def join(ears: list[socket.socket], index: int) -> None:
+    """Hear multicast on an interface, as far as it has any."""
+    for ear in ears:
+        with suppress(OSError):
+            if ear.family == socket.AF_INET:
+                group = struct.pack("@4s4si", socket.inet_aton(GROUPS["ipv4"]), bytes(4), index)
+                ear.setsockopt(socket.IPPROTO_IP, socket.IP_ADD_MEMBERSHIP, group)
+            else:
+                group = struct.pack("@16si", socket.inet_pton(socket.AF_INET6, GROUPS["ipv6"]), index)
+                ear.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_JOIN_GROUP, group)
+
+
+def receive(ears: list[socket.socket], seconds: float) -> Iterator[Heard]:
+    """Yield the next adverts, if any arrive in time."""
+    for ear in select.select(ears, [], [], seconds)[0]:
+        packet, told, _flags, sender = ear.recvmsg(_LARGEST, 64)
+        if ear.family == socket.AF_INET:
+            # The kernel leaves IPv4's header on; its length is in words.
+            family, destination, packet = "ipv4", packet[16:20], packet[(packet[0] & 15) * 4 :]
         else:
-            group = struct.pack("@16si", socket.inet_pton(socket.AF_INET6, GROUPS[family]), index)
-            ear.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_JOIN_GROUP, group)
-    except OSError:
-        ear.close()
-        raise
-    return ear
-
-
-def _packets(ears: dict[socket.socket, str], end: float) -> Iterator[tuple[str, str, bytes]]:
-    """Yield family, source and payload of what arrives until the end."""
-    while (left := end - time.monotonic()) > 0:
-        for ear in select.select(list(ears), [], [], left)[0]:
-            packet, sender = ear.recvfrom(_LARGEST)
-            if ears[ear] == "ipv4" and packet:
-                # The kernel leaves IPv4's header on; its length is in words.
-                packet = packet[(packet[0] & 15) * 4 :]
-            yield ears[ear], str(sender[0]).partition("%")[0], packet
+            family, destination = "ipv6", told[0][2][:16]
+        with suppress(MalformedError):
+            yield Heard(
+                family, sender[0].partition("%")[0], ip_address(destination).is_multicast, parse(packet, family)
+            )

@@ -34,5 +34,5 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-# Nothing of its own.
+explicit: {description: The arguments that C(-e) or the import has given., returned: success, type: list, elements: str}
 """

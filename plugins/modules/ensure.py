@@ -98,6 +98,10 @@ options:
         description: For a unit, directories that others write to as well. It is reloaded if anything there has changed.
         type: raw
         version_added: 0.5.0
+      program:
+        description: Internal. For a unit, the file that it runs. If that is newer, it is reloaded or else restarted.
+        type: str
+        version_added: 0.6.0
       status:
         description: For a unit, a command that fails if the unit's work has been undone. The unit is then reloaded.
         type: str

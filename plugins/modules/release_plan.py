@@ -24,6 +24,7 @@ options:
     type: str
     choices: [same, new, former, audit]
     required: true
+  release: {description: With V(former) a kept release in place of the one before., type: str, default: ''}
   copy: {description: Whether to copy the files of a folder that moves. Without it a move is refused., type: bool}
   absent: {description: Web servers outside the run; they prevent moves., type: list, elements: str, default: []}
 extends_documentation_fragment:

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import json
 import posixpath
 import re
 from collections.abc import Mapping
@@ -11,6 +12,7 @@ from typing import Any
 
 from ..module_utils._galera.layout import FIGURES
 from ..module_utils._glusterfs.layout import RUN
+from ..module_utils._metrics import TEXTFILES
 from ..module_utils._problems import report
 from ._fields import Problems
 from ._role import Role
@@ -49,7 +51,41 @@ def configure(role: Role, apache_exporter: str | None = None) -> dict[str, Any]:
         "ports": exporters(node["tiers"]),
         "units": list(dict.fromkeys(unit for tier in node["tiers"] for unit in TIERS[tier].units)),
         "links": _links(role),
+        "director": json.dumps(director(role.topology, role.host), indent=1) if "directors" in node["tiers"] else "",
         "scrapers": sorted({*sources, node["management_address"]}),
+    }
+
+
+def director(topology: Mapping[str, Any], host: str) -> dict[str, Any]:
+    """Return what the readers of keepalived's state and of the IPVS table know."""
+
+    def part(whole: Mapping[str, Any], *keys: str) -> dict[str, Any]:
+        return {key: whole[key] for key in keys}
+
+    return {
+        "address": topology["nodes"][host]["address"],
+        "fifos": {"vrrp": "/run/ha-web/vrrp.fifo", "checkers": "/run/ha-web/lvs.fifo"},
+        "textfile": f"{TEXTFILES}/ha_web_keepalived.prom",
+        "textfile_ipvs": f"{TEXTFILES}/ha_web_ipvs.prom",
+        "events": "/var/lib/ha-web-exporter/events.jsonl",
+        "state": "/var/lib/ha-web-exporter/notify.json",
+        "standby_file": topology["standby_file"],
+        "routers": {
+            router["name"]: [
+                {"address": vip["address"].partition("/")[0], "interface": vip["interface"] or member["interface"]}
+                for vip in router["addresses"]
+            ]
+            for router in topology["virtual_routers"]
+            if (member := router["members"].get(host))
+        },
+        "services": [
+            {
+                **part(one, "name", "family", "address", "port", "protocol", "fwmark", "endpoints", "forwarding"),
+                "sorry_server": one["sorry_server"] and part(one["sorry_server"], "name", "address"),
+                "servers": [part(server, "name", "address", "port", "track_file") for server in one["real_servers"]],
+            }
+            for one in topology["virtual_services"]
+        ],
     }
 
 

@@ -17,6 +17,7 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ..module_utils._problems import Problem, report
 from ._fields import PORTS, Entry, Problems, mappings, paired, quote, whole
 from ._inventory import plain
+from ._node import status
 from ._role import Role
 from ._topology.model import Opening
 
@@ -48,7 +49,7 @@ def configure(role: Role, connection: str = "", former: str = "") -> dict[str, A
     if not boolean(role.variable("ha_web_firewall", False), strict=False):
         return {"errors": ""}
     settings, problems = read(role)
-    openings = [Opening(**one) for one in role.node.get("openings", ())]
+    openings = [Opening(**one) for one in role.node.get("openings", ())] + status.openings(role.topology, role.host)
     return {
         "errors": _errors(settings, problems, role.node.get("unstated", ()), connection),
         "ruleset": ruleset(openings, settings, recorded(former)),

@@ -22,6 +22,7 @@ _TYPES = {
 # The users that these packages leave behind.
 _USERS = {"glusterfs": "gluster", "ceph": "ceph"}
 _CEPH_V2_PORT = 3300
+_WATCHED = ("name", "path", "unit", "servers", "port", "distributed", "replicated")
 
 
 def configure(
@@ -52,6 +53,7 @@ def client(mounts: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
     types = sorted({one["type"] for one in whole})
     return {
         "mounts": whole,
+        "watched": [{**{key: one[key] for key in _WATCHED}, "away_file": share_away(one["path"])} for one in whole],
         "types": types,
         "packages": sorted({_TYPES[kind][0] for kind in types}),
         "users": [_USERS[kind] for kind in types if kind in _USERS],

@@ -72,7 +72,7 @@ class Role(Mapping[str, Any]):
     def __init__(self, name: str, templar: Templar) -> None:
         self.name, self._templar = name, templar
         self._values: dict[str, Any] = {}
-        options = specifications(name)["main"].get("options", {})
+        options = specifications(name).get("main", {}).get("options", {})
         self._names = {one.removeprefix(f"{name}_"): one for one in options if self.defines(one)}
 
     def __getitem__(self, key: str) -> Any:

@@ -21,11 +21,11 @@ for unit in $(systemctl list-units --plain --no-legend --state=active 'ha-web-*@
     one=${unit#*@}; one=${one%.service}
     case $unit in
     *-vip@*) ip -oneline address show dev lo to "$one" | grep -q . ;;
-    *) program=${unit#ha-web-}; "/usr/local/lib/ha-web/${program%%@*}" status "$one" ;;
+    *) program=${unit#ha-web-}; ha-web "${program%%@*}" status "$one" ;;
     esac || exit
 done
 nft list table inet ha_web >/dev/null || exit
-test ! -e /etc/ha-web/handover.nft || /usr/local/lib/ha-web/handover status
+test ! -e /etc/ha-web/handover.nft || ha-web handover status
 """
 # With the addresses that the host has. There is no udev here, which would tell that the links are ready.
 NETWORKD = """

@@ -19,6 +19,8 @@ NOT_COMPARED = re.compile(
             r"/etc/ssl/.*/ssl-cert-snakeoil\..*|/etc/(default/ipvsadm|hosts\.allow|hosts\.deny|networks)",
             # Nothing declares what roles have found; the copy for the monitor follows keepalived.conf.
             r"/var/lib/ha-web/(found/.*|keepalived\.conf\.shown)",
+            # Python compares bytecode with its source.
+            r"/usr/lib/ha-web/.*\.pyc",
         )
     )
 )

@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 """The live release of an application, and how a migration keeps tasks and workers away from it.
 
-The role scheduler has this file on the nodes too. Whatever it runs for the application shares one lock, which a pause
-waits for. A pause ends by itself, whatever becomes of the controller: with the switch, or after the longest migration.
+Whatever the scheduler runs for the application shares one lock, which a pause waits for.
+A pause ends by itself, whatever becomes of the controller: with the switch, or after the longest migration.
 """
 
 from __future__ import annotations

@@ -4,22 +4,19 @@
 
 from __future__ import annotations
 
-import calendar
 import fcntl
 import json
 import os
-import re
-import subprocess
 import time
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from typing import Any
 
 from .._atomic_write import replace
+from .._metrics import metric, publish
+from .._timetable import Timetable
 from .catalogue import COMPLETE, PROOF, Catalogue
 from .model import BackupError, Settings
-
-_ESCAPED = str.maketrans({"\\": "\\\\", '"': '\\"'})
 
 
 def seen(settings: Settings, found: Catalogue) -> None:
@@ -71,15 +68,16 @@ def _status(settings: Settings) -> Iterator[dict[str, Any]]:
         yield status
         with suppress(OSError):
             replace(str(settings.path("status")), json.dumps(status), 0o600)
-        # The folder is missing where the cluster has no monitor.
-        with suppress(OSError):
-            replace(settings.figures, "".join(_figures(settings, status)), durable=False)
+        publish(settings.figures, "".join(_figures(settings, status)))
     finally:
         os.close(folder)
 
 
 def _figures(settings: Settings, status: Mapping[str, Any]) -> Iterator[str]:
-    failures = [({"kind": job, **one}, one["at"]) for job, one in status["failures"].items()]
+    failures = [
+        ({"kind": job, **{key: one[key] for key in ("cause", "text", "remedy")}}, one["at"])
+        for job, one in status["failures"].items()
+    ]
     for name, meaning, samples in (
         ("kept", "Complete backups of this cluster in the repository.", [({}, status["kept"])]),
         ("success_timestamp_seconds", "When the last backup or proof was made.", _by_kind(status["last"])),
@@ -87,27 +85,15 @@ def _figures(settings: Settings, status: Mapping[str, Any]) -> Iterator[str]:
         ("failure_timestamp_seconds", "When the last attempt on this server failed, if it did.", failures),
         ("gap", "What the last backup lacks.", [(one, 1) for one in status.get("gaps", ())]),
     ):
-        yield f"# HELP ha_web_backup_{name} {meaning}\n# TYPE ha_web_backup_{name} gauge\n"
-        for labels, value in samples:
-            pairs = ",".join(f'{key}="{one.translate(_ESCAPED)}"' for key, one in labels.items() if key != "at")
-            yield f"ha_web_backup_{name}{pairs and f'{{{pairs}}}'} {value}\n"
+        yield metric(f"ha_web_backup_{name}", "gauge", meaning, samples)
 
 
 def _due(settings: Settings, status: Mapping[str, Any]) -> dict[str, int]:
     """There is nothing to prove before the first backup."""
     since = {"backup": status["since"], "proof": status["first"], **status["last"]}
-    planned = {job: _next(settings.calendars[job], at) for job, at in since.items() if at}
+    planned = {job: Timetable(settings.calendars[job]).after(at) for job, at in since.items() if at}
     return {job: at + settings.timeout for job, at in planned.items() if at}
 
 
 def _by_kind(times: Mapping[str, int]) -> list[tuple[dict[str, Any], Any]]:
     return [({"kind": job}, at) for job, at in times.items()]
-
-
-def _next(calendars: Sequence[str], after: int) -> int:
-    """Return the first planned time after another; 0 if there is none."""
-    command = ["systemd-analyze", "calendar", f"--base-time=@{after}", "--", *calendars]
-    environment = {**os.environ, "TZ": "UTC", "LC_ALL": "C"}
-    said = subprocess.run(command, capture_output=True, text=True, env=environment, check=False).stdout
-    times = re.findall(r"Next elapse: \w+ (\S+ \S+)", said)
-    return min((calendar.timegm(time.strptime(one, "%Y-%m-%d %H:%M:%S")) for one in times), default=0)

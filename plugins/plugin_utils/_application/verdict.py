@@ -15,7 +15,7 @@ Results = Sequence[Mapping[str, Any]]
 _IN_PLACE = "All changes of this run are in place."
 _REMEDY = (
     f"{_IN_PLACE} See the application's log, and /var/log/apache2/error.log.",
-    "To return to the release before: lvs.ha_web.deploy -e application=NAME -e back=true",
+    "To return to the release before: lvs.ha_web.rollback -e application=NAME",
 )
 
 

@@ -77,7 +77,7 @@ def _wrong_values(run: Run, taken: Mapping[str, Option], demand: bool) -> Iterat
         if name in playbooks()[run.playbook]["borrows"] and name not in run.given:
             continue
         try:
-            if argument(name, option, run.templar) in (None, []) and option.get("required") and demand:
+            if argument(name, option, run.templar, run.given) in (None, []) and option.get("required") and demand:
                 yield Problem(name, "is missing.", how(name, option))
         except ValueError as error:
             yield Problem(name, str(error), how(name, option))

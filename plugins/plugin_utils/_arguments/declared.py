@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import math
 import re
-from collections.abc import Mapping
+from collections.abc import Container, Mapping
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -45,8 +45,13 @@ def how(name: str, option: Option) -> str:
     return f"Write -e {name}=VALUE. " + re.sub(r"\b[COV]\(([^)]*)\)", r"\1", option["description"])
 
 
-def argument(name: str, option: Option, templar: Templar) -> Any:
-    """Return the value, or else the default, or else None; raise ValueError with what is wrong."""
+def argument(name: str, option: Option, templar: Templar, explicit: Container[str] = ()) -> Any:
+    """Return the value, or else the default, or else None; raise ValueError with what is wrong.
+
+    ``explicit`` has the names that -e and the import give.
+    """
+    if option.get("explicit") and name not in explicit:
+        return option.get("default")
     variables = templar.available_variables
     # In a mapping, so that a value of omit leaves it undefined.
     given = plain(templar.template({name: variables[name]})) if name in variables else {}

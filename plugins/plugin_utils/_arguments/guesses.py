@@ -27,15 +27,16 @@ _TOPICS = {
     ),
     "application": ("app application", "This playbook does not choose among applications. Leave it out."),
     "database": ("db database", "This playbook does not choose among databases. Leave it out."),
-    "release": ("release", "Releases are made by lvs.ha_web.deploy, and -e back=true there returns to the one before."),
+    "release": ("release", "Releases are made by lvs.ha_web.deploy, and lvs.ha_web.rollback returns to an earlier one."),
     "version": ("version revision rev ref tag branch commit source", ""),
     "part": ("role service component tier", ""),
+    "follow": ("follow", ""),
     "tags": ("tags skip_tags", "To choose tasks, use --tags or --skip-tags."),
 }
 # They add nothing to a topic's word: target_host, node_name, rollback_to, check_mode.
 _FILLERS = {"target", "only", "limit", "to", "from", "on", "new", "name", "id", "list", "mode", "do", "is"}
 # One letter from a word of ours, and no slip of the finger.
-_OTHER_WORDS = {"stage", "note", "directory", "timer", "reverb", "serve"}
+_OTHER_WORDS = {"stage", "note", "directory", "timer", "links", "likes", "reverb", "serve"}
 # Playbooks whose names, as variables, seem to switch them on.
 _VERBS = ("uninstall", "drain", "restore", "deploy", "switchover", "maintenance", "rolling_update")
 

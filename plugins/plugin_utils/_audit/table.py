@@ -18,7 +18,7 @@ States = dict[str, Optional[str]]
 _CHECK = "See the reason on the director (journalctl -u keepalived), and try the health check on the server."
 _RELOAD = "Reload keepalived; if that does not help, restart it, the backup first."
 _FIX = "Fix the real servers; they return when their health checks pass."
-_EVEN = "Make the track files equal on all directors: run drain.yml or restore.yml."
+_EVEN = "Make the track files equal on all directors: run lvs.ha_web.drain or lvs.ha_web.undrain."
 _FIELDS = [name for name in (*Destination._fields, *Settings._fields) if name != "weight"]
 
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""What the playbook backups is asked for."""
+"""What the playbooks backups and backup_restore are asked for."""
 
 from __future__ import annotations
 
@@ -37,6 +37,8 @@ def _problems(role: Role) -> Iterator[Problem]:
         yield from _of_restore(role, restores[0])
     elif options := [*filter(role.defines, _OPTIONS)]:
         yield Problem(options[0], "is for a restore.", _WHAT)
+    elif role.defines("__backup_restores"):
+        yield Problem("backup_restore", "has nothing to restore.", _WHAT)
 
 
 def _of_restore(role: Role, what: str) -> Iterator[Problem]:

@@ -200,9 +200,9 @@ class _Planner:
     def _check_node(self, node: str) -> None:
         known = [name for name, one in self.topology["nodes"].items() if one["tiers"]]
         if node not in known:
-            self.error(f"rehearse_node is {node}. The hosts of the cluster are {', '.join(known)}.")
+            self.error(f"node is {node}. The hosts of the cluster are {', '.join(known)}.")
         elif self.options.director not in ("", node):
-            self.error("rehearse_node and rehearse_director name different hosts. Leave one out.")
+            self.error("node and rehearse_director name different hosts. Leave one out.")
         elif node in self.topology["single_points"]:
             self.error(f"{self.topology['single_points'][node]} Its loss would be an outage, and no failover.")
 
@@ -292,7 +292,7 @@ class _Planner:
             self.error(
                 f"{self.options.director} does not hold {vip}, {holders[0]} does. Nobody would notice the loss of a"
                 f" backup, so that it would prove nothing. Move the VIP first, or leave rehearse_director out."
-                " rehearse_node takes any host."
+                " node takes any host."
             )
         return holders[0] if len(holders) == 1 else ""
 

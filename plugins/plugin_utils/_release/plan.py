@@ -53,7 +53,7 @@ class Plan:
 
 
 def plan(
-    application: Application, wanted: str, seen: Seen, hosts: Sequence[str], folder: Path, *, moves: Sequence[Move] = ()
+    application: Application, wanted: str, seen: Seen, hosts: Sequence[str], folder: Path, *, moves: Sequence[Move] = (), named: str = ""
 ) -> Plan:
     """Plan for ``hosts``; ``wanted`` is same, new or former. The source is packed into ``folder`` if needed."""
     right = _right(seen)
@@ -65,9 +65,7 @@ def plan(
     made = Plan(application.name, right["release"], right["release"], right["serial"], right["before"], serials)
     room, restored = 0, right.get("restored", "")
     if wanted == "former":
-        if not made.before:
-            raise ReleaseError(f"no release before {made.release} is kept. Deploy the one you want from its source.")
-        made = _next(application, made, made.before[0], made.before[1:], "once_back")
+        made = _rolled_back(application, made, named)
     elif wanted == "same" and restored not in ("", made.release):
         made = _next(application, made, restored, [made.release, *made.before], "")
     elif wanted == "new" or not made.release:
@@ -181,6 +179,21 @@ def _differs(seen: Seen, host: str) -> list[str]:
     return [*seen[host]["differs"], *(["maintenance"] if missed else [])]
 
 
+def _rolled_back(application: Application, last: Plan, named: str) -> Plan:
+    """To a named release, it is the same as so many steps back, and may be repeated."""
+    kept = [last.release, *last.before]
+    fitting = [one for one in kept if named.strip().lower() in (one.lower(), *one.lower().rsplit("-", 1))]
+    if named and len(fitting) != 1:
+        raise ReleaseError(
+            f"{named!r} {'fits several releases' if fitting else 'is no release that is kept'}. {last.release} is "
+            f"live. Before it were: {', '.join(last.before) or 'none'}. Name one, or deploy another from its source."
+        )
+    steps = kept.index(fitting[0]) if named else 1
+    if steps == len(kept):
+        raise ReleaseError(f"no release before {last.release} is kept. Deploy the one you want from its source.")
+    return _next(application, last, kept[steps], kept[steps + 1 :], "once_back") if steps else last
+
+
 def _next(application: Application, last: Plan, release: str, before: Sequence[str], command: str) -> Plan:
     return replace(
         last,
@@ -208,7 +221,7 @@ def _words(application: Application, made: Plan, wanted: str, seen: Seen) -> Ite
         yield f"{made.name}: {place} is no longer part of it, and keeps its files"
     if not made.working:
         yield f"{made.name}: {made.release} is already live"
-    if wanted == "former":
+    if wanted == "former" and made.release != made.former:
         places = ", ".join(["the database", *application.links])
         yield f"NOT UNDONE: what {made.former} has changed in {places}. {application.not_undone}".strip()
         if application.files:

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from itertools import takewhile
 from typing import Any, NamedTuple, Protocol
@@ -83,7 +83,7 @@ class Applier:
                 self._report(step)
             for name in answer.get("readers" if changed else "unread", ()):
                 stale[name] = "restarted" if name in step.restarts else stale.get(name, "reloaded")
-            if answer.get("lapsed") or answer.get("outdated"):
+            if answer.get("lapsed") or answer.get("outdated") or answer.get("replaced"):
                 stale.setdefault(step.name, "reloaded")
             # Packages bring files, users and units.
             if changed and step.kind == "apt" and not self._check:
@@ -93,7 +93,8 @@ class Applier:
             self._report(step)
         self._daemon_reload()
         stopped = [step.name for step in steps if step.arguments.get("state") == "stopped"]
-        self._refresh({name: state for name, state in stale.items() if name not in stopped}, reload)
+        later = () if reload else stale.keys() - {step.name for step in steps if step.program}
+        self._refresh({name: state for name, state in stale.items() if name not in stopped}, later)
         if self.result["changed_names"] or self.result["unread"]:
             self._unsaved |= {_SETTINGS} if any(step.kind == "unit" for step in steps) else set()
             self._save()
@@ -131,9 +132,9 @@ class Applier:
             or ("missing" not in answer and any(name in made for name in owners))
         )
 
-    def _refresh(self, stale: Mapping[str, str], reload: bool) -> None:
+    def _refresh(self, stale: Mapping[str, str], later: Collection[str]) -> None:
         for name, state in stale.items():
-            if state == "reloaded" and not reload:
+            if state == "reloaded" and name in later:
                 self.result["unread"].append(name)
             else:
                 self._save()

@@ -49,6 +49,9 @@ def _problems(step: Step, answer: Answer) -> Iterator[dict[str, str]]:
     if answer.get("lapsed"):
         words = "its settings are no longer in the kernel"
         yield _problem(step.name, words, aspect="kernel", remedy=f"systemctl reload {step.name}")
+    if answer.get("replaced") and step.present:
+        remedy = f"systemctl reload-or-restart {step.name}"
+        yield _problem(step.name, f"still runs a former {step.program}", aspect="services", remedy=remedy)
     for name in answer.get("unread", ()):
         remedy = f"systemctl {'restart' if name in step.restarts else 'reload'} {name}"
         yield _problem(name, f"has not loaded {step.name} since it changed", aspect="services", remedy=remedy)

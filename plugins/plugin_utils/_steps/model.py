@@ -23,7 +23,7 @@ ACTIONS = {
     "sysctl": "sysctl_file",
 }
 _FLAGS = ("diff", "present", "secret", "when")
-_MORE = (*_FLAGS, "each", "keep", "purge", "read_by", "restarts", "status", "vars", "watch")
+_MORE = (*_FLAGS, "each", "keep", "program", "purge", "read_by", "restarts", "status", "vars", "watch")
 _OF_ROOT = {"owner": "root", "group": "root"}
 # Defaults for the steps of a role.
 _DEFAULTS: dict[str, dict[str, Any]] = {
@@ -62,6 +62,7 @@ class Step:
     read_by: tuple[str, ...] = ()
     restarts: tuple[str, ...] = ()
     watch: tuple[str, ...] = ()
+    program: str = ""
     status: str = ""
     purge: str = ""
     keep: tuple[str, ...] = ()
@@ -191,7 +192,9 @@ def _action(number: int, declared: Any) -> str:
 def _step(number: int, action: str, arguments: Mapping[str, Any], declared: Mapping[str, Any]) -> Step:
     if arguments.get(ACTIONS[action]) in (None, ""):
         raise StepError(f"step {number}, {action}, has no {ACTIONS[action]}.")
-    more = {key: declared[key] for key in ("secret", "diff", "present", "status", "purge") if key in declared}
+    more = {
+        key: declared[key] for key in ("secret", "diff", "present", "program", "status", "purge") if key in declared
+    }
     more |= {key: _several(declared.get(key)) for key in ("read_by", "restarts", "keep", "watch")}
     # Null counts as not given, as for Ansible's own actions.
     given = {key: value for key, value in arguments.items() if value is not None}

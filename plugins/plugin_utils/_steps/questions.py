@@ -30,7 +30,8 @@ _SEEN = {
 def question(step: Step) -> dict[str, Any]:
     """Return what the module is asked about a step."""
     readers = {key: {name: unit(name) for name in getattr(step, key)} for key in ("read_by", "restarts")}
-    return {**wanted(step), **readers, "status": step.status, "purge": step.purge, "watch": [*step.watch]}
+    more = {"program": step.program, "status": step.status, "purge": step.purge, "watch": [*step.watch]}
+    return {**wanted(step), **readers, **more}
 
 
 def checksum(step: Step) -> str | None:

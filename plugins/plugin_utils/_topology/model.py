@@ -710,6 +710,8 @@ class Topology:
     applications: dict[str, Entrance] = field(default_factory=dict)
     scheduler: Scheduler = field(default_factory=Scheduler)
     backup: Backup = field(default_factory=Backup)
+    # Where nodes answer ha-web status; 0 for nowhere.
+    status_port: int = 0
     # What the cluster would not survive, a sentence for each host or server.
     single_points: dict[str, str] = field(default_factory=dict)
     # Empty for the only one of an inventory.

@@ -10,7 +10,11 @@
     cmd: umask 077 && mkdir -p {{ __acme_deploying | dirname }} && touch {{ __acme_deploying }}
   changed_when: false
 
-- name: Install the keys and the program that renews certificates
+- name: Install the command ha-web
+  ansible.builtin.import_role:
+    name: lvs.ha_web.node
+
+- name: Install the keys and the units that renew certificates
   lvs.ha_web.ensure:
     role: "{{ __acme_role }}"
     steps: "{{ __acme_steps }}"

@@ -9,6 +9,7 @@
         each: [ha-web-acme.timer, ha-web-acme-boot]
       - file: {path: "{item}"}
         each: ["{{ __acme_state }}/keys.json", /etc/ha-web-acme/config.json, /etc/ha-web-acme/dns-hook]
+      - file: {path: "{{ __acme_command }}"}
       - file: {path: "/etc/systemd/system/{item}"}
         each: [ha-web-acme.timer, ha-web-acme.service, ha-web-acme-boot.service]
     present: false

@@ -6,17 +6,7 @@ __acme_steps:
   - apt: {name: [uacme, ca-certificates, openssl, python3]}
   - file: {path: "{item}", state: directory, mode: "0700"}
     each: [/etc/ha-web-acme, /etc/ha-web-acme/nginx, "{{ __acme_state }}"]
-  - file: {path: "{{ __acme_programs }}", state: directory}
-    purge: "**"
-  - file: {path: "{item}", state: directory}
-    each: ["{{ __acme_programs }}/ha_web_acme", "{{ __acme_shared }}"]
-  - copy: {src: "{{ role_path }}/../../plugins/module_utils/{item}", dest: "{{ __acme_shared }}/{item}"}
-    each: [_acme_paths.py, _atomic_write.py]
-  - copy: {src: "{{ role_path }}/../exporter/files/textfile.py", dest: "{{ __acme_programs }}/textfile.py"}
-  - copy: {src: ha_web_acme/, dest: "{{ __acme_programs }}/ha_web_acme"}
-  - copy: {src: hook, dest: "{{ __acme_programs }}/hook", mode: "0755"}
-  - template: {src: ha-web-acme.j2, dest: "{{ __acme_programs }}/ha-web-acme", mode: "0755"}
-  - file: {path: "{{ __acme_command }}", src: "{{ __acme_programs }}/ha-web-acme", state: link, force: true}
+  - file: {path: "{{ __acme_command }}", src: /usr/local/bin/ha-web, state: link, force: true}
   - copy: {content: "{{ __acme_config.script }}", dest: /etc/ha-web-acme/dns-hook, mode: "0700"}
     secret: true
     present: "{{ __acme_config.script | length > 0 }}"
@@ -34,7 +24,6 @@ __acme_timer_steps:
 __acme_role:
   name: acme
   owns:
-    - "{{ __acme_programs }}"
     - "{{ __acme_state }}"
     - /etc/ha-web-acme
     - "{{ __acme_deploying | dirname }}"
@@ -44,8 +33,6 @@ __acme_state: /var/lib/ha-web-acme
 # `ha-web-acme fetch` removes it.
 __acme_deploying: /run/ha-web-acme/deploying
 __acme_command: /usr/local/sbin/ha-web-acme
-__acme_programs: /usr/lib/ha-web-acme
-__acme_shared: "{{ __acme_programs }}/ansible_collections/lvs/ha_web/plugins/module_utils"
 __acme_servers: "{{ ha_web_topology.groups.web | default([inventory_hostname]) }}"
 # It asks and orders for all.
 __acme_leader: "{{ ansible_play_batch | select('in', __acme_servers) | map('extract', hostvars)

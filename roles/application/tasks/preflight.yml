@@ -15,6 +15,7 @@
     hosts: "{{ __application_hosts }}"
     absent: "{{ ha_web_topology.groups.web | reject('in', __application_hosts) }}"
     wanted: "{{ application_release }}"
+    release: "{{ __application_rollback_to | default('') }}"
     copy: "{{ application_copy | bool if application_copy is defined else omit }}"
   register: __application_planned
   any_errors_fatal: true

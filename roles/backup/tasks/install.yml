@@ -13,4 +13,4 @@
 - name: Install restic
   lvs.ha_web.ensure:
     role: "{{ __backup_role }}"
-    steps: "{{ __backup_steps.install + __backup_steps.program }}"
+    steps: "{{ __backup_steps.install }}"

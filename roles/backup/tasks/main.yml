@@ -45,6 +45,10 @@
     identities: "{{ [__backup_shared_with, __backup_leader['__backup_opened']] | selectattr('identity', 'defined')
       | map(attribute='identity') }}"
 
+- name: Install the command ha-web
+  ansible.builtin.import_role:
+    name: lvs.ha_web.node
+
 - name: Configure backups
   lvs.ha_web.ensure:
     role: "{{ __backup_role }}"

@@ -9,15 +9,8 @@ __backup_steps:
     - user: {name: ha-web-backup, group: ha-web-backup}
     - file: {path: "{{ __backup_settings | dirname }}", state: directory, mode: "0700"}
     - file: {path: "{{ __backup_state }}", state: directory, group: ha-web-backup, mode: "0710"}
-  program:
-    - file: {path: "{{ __backup_programs }}", state: directory}
-      purge: "**"
-    - file: {path: "{{ __backup_shared }}/{item}", state: directory}
-      each: [_backup, _galera, _galera/dump, _glusterfs]
-    - copy: {src: "{{ role_path }}/../../plugins/module_utils/{item}", dest: "{{ __backup_shared }}/{item}"}
-      each: "{{ __backup_modules }}"
-    - template: {src: ha-web-backup.j2, dest: "{{ __backup_command }}", mode: "0755"}
   run:
+    - file: {path: "{{ __backup_command }}", src: /usr/local/bin/ha-web, state: link, force: true}
     - copy: {content: "{{ __backup_site }}", dest: "{{ __backup_state }}/site"}
     - template: {src: settings.json.j2, dest: "{{ __backup_settings }}", mode: "0600"}
       secret: true
@@ -29,7 +22,6 @@ __backup_steps:
 __backup_role:
   name: backup
   owns:
-    - "{{ __backup_programs }}"
     - "{{ __backup_settings | dirname }}"
     - "{{ __backup_state }}"
     - /var/lib/prometheus/node-exporter/ha_web_backup.prom
@@ -38,60 +30,6 @@ __backup_config: "{{ lookup('lvs.ha_web.role', 'backup') }}"
 __backup_settings: /etc/ha-web-backup/settings.json
 __backup_state: /var/lib/ha-web-backup
 __backup_command: /usr/local/sbin/ha-web-backup
-__backup_programs: /usr/lib/ha-web-backup
-__backup_shared: "{{ __backup_programs }}/ansible_collections/lvs/ha_web/plugins/module_utils"
-# Of the collection, under their full names.
-__backup_modules:
-  - _atomic_write.py
-  - _command.py
-  - _users.py
-  - _galera/dump/__init__.py
-  - _galera/dump/characters.py
-  - _galera/dump/code.py
-  - _galera/dump/definitions.py
-  - _galera/dump/dialect.py
-  - _galera/dump/encodings.py
-  - _galera/dump/endings.py
-  - _galera/dump/notes.py
-  - _galera/dump/packing.py
-  - _galera/dump/qualifiers.py
-  - _galera/dump/rows.py
-  - _galera/dump/schema.py
-  - _galera/dump/scripting.py
-  - _galera/dump/session.py
-  - _galera/dump/splitting.py
-  - _galera/dump/summary.py
-  - _galera/dump/surveying.py
-  - _galera/dump/tables.py
-  - _galera/dump/transactions.py
-  - _galera/definitions.py
-  - _galera/importer.py
-  - _galera/layout.py
-  - _galera/loader.py
-  - _galera/overwritten.py
-  - _galera/schema.py
-  - _galera/sql.py
-  - _glusterfs/health.py
-  - _glusterfs/layout.py
-  - _glusterfs/state.py
-  - _backup/brick.py
-  - _backup/catalogue.py
-  - _backup/damage.py
-  - _backup/database.py
-  - _backup/database_proof.py
-  - _backup/jobs.py
-  - _backup/model.py
-  - _backup/patterns.py
-  - _backup/program.py
-  - _backup/proof.py
-  - _backup/repository.py
-  - _backup/restic.py
-  - _backup/save.py
-  - _backup/scratch.py
-  - _backup/scratch_server.py
-  - _backup/shares.py
-  - _backup/staging.py
-  - _backup/status.py
 
 # The cluster's web servers that are still in this run, and the one that acts for all.
 __backup_hosts: "{{ ha_web_topology.groups.web | select('in', ansible_play_hosts) }}"

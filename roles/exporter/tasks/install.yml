@@ -4,6 +4,10 @@
 - name: Prepare the exporters' configuration
   ansible.builtin.import_tasks: preflight.yml
 
+- name: Install the command ha-web
+  ansible.builtin.import_role:
+    name: lvs.ha_web.node
+
 - name: Install, configure and start the exporters
   lvs.ha_web.ensure:
     role: "{{ __exporter_role }}"

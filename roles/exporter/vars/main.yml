@@ -18,22 +18,8 @@ __exporter_steps_of_all:
   - template: {src: exporter.conf.j2, dest: "/etc/systemd/system/{item[unit]}.service.d/ha-web.conf"}
     each: "{{ __exporter_config.daemons }}"
     restarts: "{item[unit]}"
-  - file: {path: "{{ __exporter_programs }}", state: directory}
-    purge: "**"
-  - file: {path: "{{ __exporter_shared }}", state: directory}
-  - copy: {src: textfile.py, dest: "{{ __exporter_programs }}/textfile.py"}
-    restarts: &programs "{{ ['ha-web-disks'] + (['ha-web-sites'] if __exporter_web else [])
-      + (__exporter_readers if __exporter_directs else []) }}"
-  - copy: {src: "{{ role_path }}/../../plugins/module_utils/{item}", dest: "{{ __exporter_shared }}/{item}"}
-    each: [_atomic_write.py]
-    restarts: *programs
-  - copy: {src: "{item}", dest: "{{ __exporter_programs }}/{item}"}
-    each: [units.py, disks.py]
-    restarts: ha-web-disks
   - template: {src: ha-web-disks.service.j2, dest: /etc/systemd/system/ha-web-disks.service}
     restarts: ha-web-disks
-  - copy: {src: certificates.sh, dest: "{{ __exporter_programs }}/certificates.sh"}
-    when: "{{ __exporter_certified }}"
   - template: {src: "{item}.j2", dest: "/etc/systemd/system/{item}"}
     each: [ha-web-certificates.timer, ha-web-certificates.service]
     restarts: ha-web-certificates.timer
@@ -52,17 +38,16 @@ __exporter_steps_of_all:
   - template: {src: requests.conf.j2, dest: /etc/nginx/ha-web.d/requests.conf, validate: "{{ __exporter_validate }}"}
     read_by: nginx
     when: "{{ __exporter_web and __exporter_fact.stdout != '' }}"
-  - copy: {src: sites.py, dest: "{{ __exporter_programs }}/sites.py"}
-    restarts: ha-web-sites
-    when: "{{ __exporter_web }}"
   - template: {src: ha-web-sites.service.j2, dest: /etc/systemd/system/ha-web-sites.service}
     restarts: ha-web-sites
     present: "{{ __exporter_web }}"
   - systemd_service: {name: ha-web-sites, state: started, enabled: true}
+    program: /usr/local/bin/ha-web
     present: "{{ __exporter_web }}"
   - systemd_service: {name: "{item[unit]}", state: started, enabled: true}
     each: "{{ __exporter_config.daemons }}"
   - systemd_service: {name: ha-web-disks, state: started, enabled: true}
+    program: /usr/local/bin/ha-web
   - systemd_service: {name: ha-web-certificates.timer, state: started, enabled: true}
     when: "{{ __exporter_certified }}"
 # The readers of keepalived's state and of the IPVS table.
@@ -72,32 +57,17 @@ __exporter_steps_of_directors:
   - user: {name: "{{ __exporter_user }}", group: "{{ __exporter_user }}"}
   # Readers replace their files there.
   - file: {path: "{{ __exporter_textfiles }}", state: directory, group: "{{ __exporter_user }}", mode: "0775"}
-  - file: {path: "{item}", state: directory}
-    each: ["{{ __exporter_shared }}/_ipvs", "{{ __exporter_configuration | dirname }}"]
-  - copy: {src: "{item}", dest: "{{ __exporter_programs }}/{item}"}
-    each: [states.py, notify.py, ipvs.py]
-    restarts: &readers "{{ __exporter_readers }}"
-  - copy: {src: "{{ role_path }}/../../plugins/module_utils/{item}", dest: "{{ __exporter_shared }}/{item}"}
-    each: "{{ __exporter_modules }}"
-    restarts: *readers
-  - template: {src: director.json.j2, dest: "{{ __exporter_configuration }}"}
-    restarts: *readers
+  - file: {path: "{{ __exporter_configuration | dirname }}", state: directory}
+  - copy: {content: "{{ __exporter_config.director }}\n", dest: "{{ __exporter_configuration }}"}
+    restarts: &readers [ha-web-notify, ha-web-ipvs-reader]
   - template: {src: "{item}.service.j2", dest: "/etc/systemd/system/{item}.service"}
     each: *readers
     restarts: "{item}"
   - systemd_service: {name: "{item}", state: started, enabled: true}
+    program: /usr/local/bin/ha-web
     each: *readers
 # The search for .htaccess files that PHP has written since the last run.
 __exporter_steps_of_search:
-  - file: {path: "{{ __exporter_shared }}/{item}", state: directory}
-    each: [_application, _htaccess]
-    when: "{{ __exporter_web }}"
-  - copy: {src: "{{ role_path }}/../../plugins/module_utils/{item}", dest: "{{ __exporter_shared }}/{item}"}
-    each: [_users.py, _application/model.py, _htaccess/advice.py, _htaccess/denials.py, _htaccess/dumps.py,
-           _htaccess/rewrites.py, _htaccess/search.py]
-    when: "{{ __exporter_web }}"
-  - copy: {src: htaccess.py, dest: "{{ __exporter_programs }}/htaccess.py"}
-    when: "{{ __exporter_web }}"
   - template: {src: "{item}.j2", dest: "/etc/systemd/system/{item}"}
     each: [ha-web-htaccess.timer, ha-web-htaccess.service]
     restarts: ha-web-htaccess.timer
@@ -107,7 +77,8 @@ __exporter_steps_of_search:
 __exporter_role:
   name: exporter
   owns:
-    - "{{ __exporter_programs }}"
+    # Up to 0.5.0.
+    - /usr/lib/ha-web-exporter
     - "{{ __exporter_configuration | dirname }}"
     - "{{ __exporter_state }}"
     - "{{ __exporter_textfiles }}/ha_web_keepalived.prom"
@@ -131,26 +102,15 @@ __exporter_cache: "{{ __exporter_fact.stdout | default('{}', true) | from_json }
 __exporter_caches: "{{ __exporter_cache.provider | default('') == 'compat' and __exporter_cache.admin_path != '' }}"
 __exporter_scheduled: "{{ 'scheduler' in ha_web_topology.nodes[inventory_hostname].roles }}"
 
-__exporter_readers: [ha-web-notify, ha-web-ipvs-reader]
 __exporter_user: ha-web-exporter
 __exporter_textfiles: /var/lib/prometheus/node-exporter
 __exporter_links: /etc/ha-web-exporter/textfiles
-__exporter_programs: /usr/lib/ha-web-exporter
 __exporter_configuration: /etc/ha-web-exporter/director.json
 # Of the role apache.
 __exporter_search: /etc/apache2/ha-web-search.json
 __exporter_state: /var/lib/ha-web-exporter
 # The package nginx rotates it with its own logs.
 __exporter_requests: /var/log/nginx/ha-web-requests.log
-__exporter_shared: "{{ __exporter_programs }}/ansible_collections/lvs/ha_web/plugins/module_utils"
-# Of the collection, under their full names.
-__exporter_modules:
-  - _managed_services.py
-  - _ipvs/__init__.py
-  - _ipvs/codec.py
-  - _ipvs/kernel.py
-  - _ipvs/model.py
-  - _ipvs/netlink.py
 # With all of nginx's configuration, in which this file takes the place of the one it replaces.
 __exporter_validate: >-
   sh -c 'umask 022; trap "rm -f $0.all" EXIT;

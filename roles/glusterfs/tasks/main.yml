@@ -5,6 +5,10 @@
   ansible.builtin.include_tasks: inspect.yml
   when: not __glusterfs_in_site | default(false)
 
+- name: Install the command ha-web
+  ansible.builtin.import_role:
+    name: lvs.ha_web.node
+
 - name: Install GlusterFS, and admit new hosts and clients
   lvs.ha_web.ensure:
     role: "{{ __glusterfs_role | lvs.ha_web.footprint(__glusterfs_steps) }}"

@@ -5,13 +5,9 @@ __glusterfs_steps:
   install:
     - apt: {name: [glusterfs-server, glusterfs-client, nftables, procps]}
     - file: {path: "{item}", state: directory}
-      each: [/usr/local/lib/ha-web, /etc/ha-web-glusterfs, /etc/systemd/system/glusterd.service.d]
-    - copy: {src: watch.py, dest: "{{ __glusterfs_watcher }}", mode: "0755"}
-      restarts: ha-web-glusterfs-watcher
+      each: [/etc/ha-web-glusterfs, /etc/systemd/system/glusterd.service.d]
     - template: {src: watcher.service.j2, dest: /etc/systemd/system/ha-web-glusterfs-watcher.service}
       restarts: ha-web-glusterfs-watcher
-    - copy: {src: local_reads.py, dest: "{{ __glusterfs_local_reads }}", mode: "0755"}
-      restarts: ha-web-local-reads
     - template: {src: local-reads.service.j2, dest: /etc/systemd/system/ha-web-local-reads.service}
       restarts: ha-web-local-reads
     - template: {src: bricks.service.j2, dest: /etc/systemd/system/ha-web-glusterfs-bricks.service}
@@ -27,15 +23,16 @@ __glusterfs_steps:
       status: nft list table inet ha_web_glusterfs
   run:
     - systemd_service: {name: "{item}", state: started, enabled: true}
-      each: [ha-web-glusterfs-bricks, glusterd, ha-web-glusterfs-watcher, ha-web-local-reads]
+      each: [ha-web-glusterfs-bricks, glusterd]
+    - systemd_service: {name: "{item}", state: started, enabled: true}
+      each: [ha-web-glusterfs-watcher, ha-web-local-reads]
+      program: /usr/local/bin/ha-web
 __glusterfs_role:
   name: glusterfs
   owns: [/etc/ha-web-glusterfs]
   users: [gluster]
 
 __glusterfs_config: "{{ lookup('lvs.ha_web.role', 'glusterfs') }}"
-__glusterfs_watcher: /usr/local/lib/ha-web/watch-glusterfs
-__glusterfs_local_reads: /usr/local/lib/ha-web/local-reads
 __glusterfs_filter: /etc/ha-web-glusterfs/filter.nft
 __glusterfs_address: "{{ ha_web_topology.replicated_storage.hosts[inventory_hostname] }}"
 __glusterfs_leads: "{{ inventory_hostname == __glusterfs_plan.leader }}"

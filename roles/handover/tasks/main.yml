@@ -10,6 +10,11 @@
     tasks_from: version
   when: inventory_hostname in ha_web_topology.groups.web
 
+- name: Install the command ha-web
+  ansible.builtin.import_role:
+    name: lvs.ha_web.node
+  when: __handover_wanted
+
 - name: Configure connection handover
   lvs.ha_web.ensure:
     role: "{{ __handover_role }}"

@@ -7,21 +7,18 @@ __handover_steps:
   - sysctl:
       sysctl_file: /etc/sysctl.d/60-ha-web-handover.conf
       values: {net.ipv4.conf.all.arp_ignore: 1, net.ipv4.conf.all.arp_announce: 2}
-  - file: {path: "{item}", state: directory}
-    each: ["{{ __handover_folder }}", "{{ __handover_program | dirname }}"]
+  - file: {path: "{{ __handover_folder }}", state: directory}
   - template: {src: handover.nft.j2, dest: "{{ __handover_folder }}/handover.nft", validate: nft --check --file %s}
-    restarts: ha-web-handover
-  - template: {src: handover.j2, dest: "{{ __handover_program }}", mode: "0755", validate: sh -n %s}
-    restarts: ha-web-handover
+    read_by: ha-web-handover
+  - template: {src: handover.conf.j2, dest: "{{ __handover_folder }}/handover.conf"}
+    read_by: ha-web-handover
   - template: {src: ha-web-handover.service.j2, dest: /etc/systemd/system/ha-web-handover.service}
-    restarts: ha-web-handover
+    read_by: ha-web-handover
   - systemd_service: {name: ha-web-handover, state: started, enabled: true}
-    status: "{{ __handover_program }} status"
+    status: /usr/local/bin/ha-web handover status
   # A director that serves drains itself on all directors before it shuts down.
-  - copy: {src: shutdown.py, dest: "{{ __handover_shutdown }}"}
-    present: &drains "{{ __handover_config.drains }}"
   - copy: {content: "{{ __handover_config.shutdown | to_nice_json }}", dest: "{{ __handover_folder }}/shutdown.json"}
-    present: *drains
+    present: &drains "{{ __handover_config.drains }}"
   - template: {src: ha-web-drain@.service.j2, dest: /etc/systemd/system/ha-web-drain@.service}
     present: *drains
   - template: {src: ha-web-drain.socket.j2, dest: /etc/systemd/system/ha-web-drain.socket}
@@ -58,6 +55,4 @@ __handover_tcp_refusal:
   ipv6: icmpv6 type destination-unreachable icmpv6 code port-unreachable @th,112,8 6
 
 __handover_folder: /etc/ha-web
-__handover_program: /usr/local/lib/ha-web/handover
-__handover_shutdown: /usr/local/lib/ha-web/shutdown
 __handover_config: "{{ lookup('lvs.ha_web.role', 'handover', php=__php_version | default('')) }}"

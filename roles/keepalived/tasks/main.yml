@@ -10,6 +10,11 @@
   register: __keepalived_pages
   when: __keepalived_director and ha_web_topology.pages | length > 0
 
+- name: Install the command ha-web
+  ansible.builtin.import_role:
+    name: lvs.ha_web.node
+  when: __keepalived_director
+
 - name: Compare a running keepalived with the declaration
   ansible.builtin.include_tasks: compare.yml
   when: __keepalived_comparable

@@ -32,7 +32,7 @@
 # As a unit, which a lost connection does not end halfway.
 - name: Mute and reload the backups
   ansible.builtin.command:
-    argv: [systemd-run, --quiet, --collect, --pipe, --, /usr/bin/python3, -I, "{{ __keepalived_guard }}", begin]
+    argv: [systemd-run, --quiet, --collect, --pipe, --, /usr/local/bin/ha-web, vrrp-guard, begin]
     stdin: "{{ guard_order | to_json }}"
   vars:
     guard_order:
@@ -91,7 +91,7 @@
 
 - name: Unmute the directors
   ansible.builtin.command:
-    argv: [systemd-run, --quiet, --collect, --pipe, --, /usr/bin/python3, -I, "{{ __keepalived_guard }}", end]
+    argv: [systemd-run, --quiet, --collect, --pipe, --, /usr/local/bin/ha-web, vrrp-guard, end]
     removes: "{{ __keepalived_guard_order }}"
 
 - name: Remove stale track files

@@ -12,22 +12,14 @@ __keepalived_steps:
     - file: {path: "{item}", state: directory}
       when: *director
       each:
-        - /usr/local/lib/ha-web
         - "{{ __keepalived_track_folder | dirname }}"
         - "{{ __keepalived_track_folder }}"
         - "{{ __keepalived_track_folder }}/servers"
     - file: {path: "{item}", state: directory, group: ha-web-operators, mode: "0775"}
       each: "{{ __keepalived_self.track_files | map('dirname') | unique }}"
-    - copy: {src: stop.sh, dest: "{{ __keepalived_stop }}", mode: "0755"}
-      present: *director
     - template: {src: unit.conf.j2, dest: /etc/systemd/system/keepalived.service.d/ha-web.conf}
-    - copy: {src: reset.py, dest: "{{ __keepalived_reset }}", mode: "0755"}
-      restarts: ha-web-reset
-      present: *director
     - template: {src: reset.service.j2, dest: /etc/systemd/system/ha-web-reset.service}
       restarts: ha-web-reset
-      present: *director
-    - copy: {src: vrrp_guard.py, dest: "{{ __keepalived_guard }}", mode: "0755"}
       present: *director
     - template: {src: vrrp-guard.service.j2, dest: /etc/systemd/system/ha-web-vrrp-guard.service}
       present: *director
@@ -37,8 +29,6 @@ __keepalived_steps:
     # What the Graphic Monitor reads of keepalived.
     - group: {name: "{{ __keepalived_readers }}"}
       when: &monitored "{{ __keepalived_monitored }}"
-    - copy: {src: show.py, dest: "{{ __keepalived_show }}", mode: "0755"}
-      present: *monitored
     - template: {src: "shown.{item}.j2", dest: "/etc/systemd/system/ha-web-keepalived-shown.{item}"}
       each: [path, service]
       restarts: ha-web-keepalived-shown.path
@@ -62,6 +52,7 @@ __keepalived_steps:
     - systemd_service:
         {name: keepalived, state: "{{ none if __keepalived_vrrp_changed else 'started' }}", enabled: true}
     - systemd_service: {name: ha-web-reset, state: started, enabled: true}
+      program: /usr/local/bin/ha-web
       present: *director
     - systemd_service: {name: ha-web-vrrp-guard, enabled: true}
       present: *director
@@ -96,12 +87,8 @@ __keepalived_readers: ha-web-exporter
 __keepalived_track_folder: "{{ ha_web_topology.standby_file | dirname | dirname }}"
 __keepalived_fifos: {vrrp: /run/ha-web/vrrp.fifo, lvs: /run/ha-web/lvs.fifo}
 __keepalived_tmpfiles: /etc/tmpfiles.d/ha-web-keepalived.conf
-__keepalived_stop: /usr/local/lib/ha-web/stop-keepalived
-__keepalived_reset: /usr/local/lib/ha-web/reset-connections
-__keepalived_guard: /usr/local/lib/ha-web/vrrp-guard
 # There while the guard is at work.
 __keepalived_guard_order: /var/lib/ha-web/vrrp-guard.json
-__keepalived_show: /usr/local/lib/ha-web/show-keepalived
 __keepalived_shown: /var/lib/ha-web/keepalived.conf.shown
 # Below every other director, and yet a backup. Where none takes VIPs from one of lower priority, a standby is a fault.
 __keepalived_standby_weight: -253

@@ -5,6 +5,10 @@
   ansible.builtin.include_tasks: preflight.yml
   when: not __mariadb_in_site | default(false)
 
+- name: Install the command ha-web
+  ansible.builtin.import_role:
+    name: lvs.ha_web.node
+
 - name: Install MariaDB, and admit new members and clients
   lvs.ha_web.ensure:
     role: "{{ __mariadb_role | lvs.ha_web.footprint(__mariadb_steps) }}"

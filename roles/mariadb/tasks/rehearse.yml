@@ -48,7 +48,7 @@
 
     - name: Write rows through the VIP meanwhile
       ansible.builtin.command:
-        argv: [runuser, --user=mysql, --, python3, -B, "{{ __mariadb_programs }}/probe.py",
+        argv: [runuser, --user=mysql, --, /usr/local/bin/ha-web, database-probe,
                "{{ __mariadb_paths.member }}", "{{ 15 + down_s | int }}"]
       changed_when: true
       register: __mariadb_probed

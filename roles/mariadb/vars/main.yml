@@ -7,8 +7,7 @@ __mariadb_steps:
     # They would answer for a member that waits, which the others then wait for. A server that runs keeps its sockets.
     - systemd_service: {name: "{item}", state: stopped, masked: true}
       each: "{{ __mariadb_sockets }}"
-    - file: {path: "{item}", state: directory}
-      each: ["{{ __mariadb_programs | dirname }}", "{{ __mariadb_programs }}", /etc/systemd/system/mariadb.service.d]
+    - file: {path: /etc/systemd/system/mariadb.service.d, state: directory}
     - file: {path: "{{ __mariadb_paths.folder }}", state: directory, group: mysql, mode: "0750"}
     - copy: {content: "{item[content]}", dest: "{item[path]}", group: mysql, mode: "{item[mode]}"}
       each:
@@ -16,9 +15,6 @@ __mariadb_steps:
         - {path: "{{ __mariadb_paths.key }}", content: "{{ __mariadb_secrets.key }}", mode: "0640"}
         - {path: "{{ __mariadb_paths.certificate }}", content: "{{ __mariadb_secrets.certificate }}", mode: "0640"}
       secret: true
-    - copy: {src: "{item}", dest: "{{ __mariadb_programs }}/{item}"}
-      each: [member.py, probe.py, sst_filter.py, start.py, vip.py, watch.py]
-      read_by: ha-web-database-watcher
     # The writer's own clients connect from the VIP. When that leaves, those that still wait must take another address.
     - sysctl: {sysctl_file: /etc/sysctl.d/60-ha-web-mariadb.conf, values: {net.ipv4.ip_dynaddr: 1}}
     - template: {src: tmpfiles.conf.j2, dest: "{{ __mariadb_tmpfiles }}"}
@@ -53,11 +49,12 @@ __mariadb_steps:
       # Never reloaded: tasks/restart.yml restarts the members that have not read it.
       read_by: mariadb
   run:
-    - systemd_service: {name: "{item}", state: started, enabled: true}
-      each: [mariadb, ha-web-database-watcher]
+    - systemd_service: {name: mariadb, state: started, enabled: true}
+    - systemd_service: {name: ha-web-database-watcher, state: started, enabled: true}
+      program: /usr/local/bin/ha-web
 __mariadb_role:
   name: mariadb
-  owns: [/etc/ha-web-database, /run/ha-web-database, "{{ __mariadb_programs }}", "{{ __mariadb_settings_file }}.old"]
+  owns: [/etc/ha-web-database, /run/ha-web-database, "{{ __mariadb_settings_file }}.old"]
 
 # For the other entry points. preflight.yml replaces it with a fact, so that a run computes it once.
 __mariadb_config: "{{ lookup('lvs.ha_web.role', 'mariadb', memory_mib=__mariadb_state.memory_mib | default(0)) }}"
@@ -65,7 +62,6 @@ __mariadb_paths: "{{ __mariadb_config.paths }}"
 # While the VIP changes, the watcher goes by the one that keepalived has.
 __mariadb_member: "{{ __mariadb_config.member | combine({'vip': __mariadb_former_vip} if __mariadb_former_vip
   | default('') else {}) }}"
-__mariadb_programs: /usr/local/lib/ha-web/database
 __mariadb_sockets: [mariadb.socket, mariadb-extra.socket]
 __mariadb_tmpfiles: /etc/tmpfiles.d/ha-web-database.conf
 __mariadb_settings_file: /etc/mysql/mariadb.conf.d/70-ha-web.cnf

@@ -4,6 +4,10 @@
 - name: Check the monitor's prerequisites
   ansible.builtin.import_tasks: preflight.yml
 
+- name: Install the command ha-web
+  ansible.builtin.import_role:
+    name: lvs.ha_web.node
+
 - name: Install the monitor's packages and TLS files
   lvs.ha_web.ensure:
     role: "{{ __monitor_role }}"

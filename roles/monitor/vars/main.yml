@@ -3,7 +3,7 @@
 ---
 __monitor_steps:
   install:
-    - apt: {name: [gunicorn, logrotate, nginx, openssl, procps, python3-flask, python3-prometheus-client]}
+    - apt: {name: [gunicorn, logrotate, nginx, openssl, procps, python3-flask]}
     - user: {name: "{item}"}
       each: [ha-web-monitor, "{{ __monitor_web_user }}"]
     - file: {path: "{item}", state: directory}
@@ -28,19 +28,10 @@ __monitor_steps:
       restarts: ha-web-monitor-front
       when: "{{ monitor_pam_service | length > 0 }}"
 
-    # The service. Each file comes before those that need it, so that it can still start after an interrupted upgrade.
-    - file: {path: "{item}", state: directory}
-      each: ["{{ __monitor_program }}/ha_web_monitor", "{{ __monitor_shared }}"]
-      purge: "**"
+    # The service.
     - template: {src: config.json.j2, dest: "{{ __monitor_folder }}/config.json", group: ha-web-monitor, mode: "0640"}
       read_by: ha-web-monitor
       restarts: &mailer "{{ ['ha-web-monitor-mail'] if __monitor_mails else [] }}"
-    - copy: {src: "{{ role_path }}/../../plugins/module_utils/{item}", dest: "{{ __monitor_shared }}/{item}"}
-      each: [_atomic_write.py, _track_files.py]
-      read_by: ha-web-monitor
-    - copy: {src: service/ha_web_monitor/, dest: "{{ __monitor_program }}/ha_web_monitor"}
-      read_by: ha-web-monitor
-      restarts: *mailer
     - copy:
         content: "{{ __monitor_secret }}\n"
         dest: "{{ __monitor_folder }}/secret"
@@ -101,6 +92,7 @@ __monitor_steps:
     - systemd_service: {name: prometheus, state: started, enabled: true}
       when: "{{ __monitor_page }}"
     - systemd_service: {name: ha-web-monitor-mail, state: started, enabled: true}
+      program: /usr/local/bin/ha-web
       present: "{{ __monitor_mails }}"
   users:
     - template: {src: users.j2, dest: "{{ __monitor_users_file }}", group: "{{ __monitor_web_user }}", mode: "0640"}
@@ -111,7 +103,8 @@ __monitor_role:
   name: monitor
   owns:
     - "{{ __monitor_folder }}"
-    - "{{ __monitor_program }}"
+    # Up to 0.5.0.
+    - /usr/lib/ha-web-monitor
     - "{{ __monitor_share }}"
     - "{{ __monitor_state }}"
     - "{{ __monitor_logs }}"
@@ -161,7 +154,6 @@ __monitor_folder: /etc/ha-web-monitor
 __monitor_tls: "{{ __monitor_folder }}/tls"
 __monitor_peers: "{{ __monitor_tls }}/peers"
 __monitor_users_file: "{{ __monitor_folder }}/users"
-__monitor_program: /usr/lib/ha-web-monitor
 __monitor_share: /usr/share/ha-web-monitor
 __monitor_state: /var/lib/ha-web-monitor
 __monitor_logs: /var/log/ha-web-monitor
@@ -170,7 +162,6 @@ __monitor_run: /run/ha-web-monitor-front
 __monitor_prometheus_unit: /etc/systemd/system/prometheus.service.d/ha-web.conf
 __monitor_mail_textfile: /var/lib/prometheus/node-exporter/ha_web_mail.prom
 __monitor_rules: /etc/prometheus/ha-web.rules.yml
-__monitor_shared: "{{ __monitor_program }}/ansible_collections/lvs/ha_web/plugins/module_utils"
 # Not www-data: PHP on the same host could tell the service that it is an operator.
 __monitor_web_user: ha-web-monitor-front
 # HTTP/2 is a parameter of listen before nginx 1.25, and a directive since.

@@ -18,6 +18,10 @@
   ansible.builtin.include_tasks: prepare_mounts.yml
   when: __nfs_needs_trial or __nfs_obsolete | length > 0
 
+- name: Install the command ha-web
+  ansible.builtin.import_role:
+    name: lvs.ha_web.node
+
 - name: Install the storage clients, the mount units and the storage watcher
   lvs.ha_web.ensure:
     role: "{{ __nfs_role }}"

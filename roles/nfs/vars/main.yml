@@ -77,8 +77,8 @@ __nfs_steps:
       each: "{{ __nfs_client.mounts | selectattr('replicated') | map(attribute='unit')
         | reject('in', __nfs_host.units | default([])) }}"
   watcher:
-    - file: {path: "{{ __nfs_programs }}", state: directory}
-    - template: {src: watch-storage.j2, dest: "{{ __nfs_programs }}/watch-storage", mode: "0755"}
+    - file: {path: /etc/ha-web, state: directory}
+    - copy: {content: "{{ __nfs_watched | to_nice_json }}\n", dest: /etc/ha-web/storage.json}
       restarts: ha-web-storage
     - template: {src: ha-web-storage.service.j2, dest: /etc/systemd/system/ha-web-storage.service}
       restarts: ha-web-storage
@@ -87,6 +87,7 @@ __nfs_steps:
       when: "{{ not __nfs_mounts_any }}"
     - *stop_version3
     - systemd_service: {name: ha-web-storage, state: started, enabled: true}
+      program: /usr/local/bin/ha-web
 __nfs_client_steps: "{{ __nfs_steps.packages + __nfs_steps.units + __nfs_steps.new_mounts + __nfs_steps.watcher }}"
 __nfs_declared_steps: "{{ (__nfs_steps.server if nfs_exports else []) + (__nfs_client_steps if nfs_mounts else []) }}"
 __nfs_role:
@@ -126,11 +127,17 @@ __nfs_clients: "{{ nfs_exports | map(attribute='clients') | flatten }}"
 # It also keeps former exports, whose files may have to be copied.
 __nfs_former: "{{ lookup('lvs.ha_web.role', 'nfs', exported=__nfs_host.exported).former }}"
 
-__nfs_programs: /usr/local/lib/ha-web
+__nfs_watched:
+  shares: "{{ __nfs_client.watched }}"
+  unhealthy_file: "{{ __nfs_unhealthy }}"
+  policy:
+    check_timeout: "{{ nfs_check_timeout | float }}"
+    detach_after: "{{ nfs_detach_after | float }}"
+    storage_counts: "{{ nfs_storage_counts | bool }}"
+    replicated_storage_counts: "{{ nfs_replicated_storage_counts | bool }}"
 __nfs_unhealthy: "{{ __nfs_client.unhealthy_file }}"
 # For the node exporter, where there is the Graphic Monitor.
 __nfs_figures: /var/lib/prometheus/node-exporter/ha_web_storage.prom
-__nfs_shown: "{{ ha_web_topology.monitor.enabled | default(false) }}"
 # The role recognises its mount units by this comment.
 __nfs_mark: "# A share of the web cluster."
 # site unmounts them when no web server needs them any more.

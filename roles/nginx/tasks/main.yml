@@ -10,6 +10,10 @@
     apply: {tags: [nginx]}
   when: __nginx_config.acme and not __nginx_transition_pending | default(false)
 
+- name: Install the command ha-web
+  ansible.builtin.import_role:
+    name: lvs.ha_web.node
+
 - name: Install, configure and run nginx
   lvs.ha_web.ensure:
     role: "{{ __nginx_role }}"

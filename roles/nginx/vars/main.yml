@@ -17,22 +17,17 @@ __nginx_steps:
     each: "{{ __nginx_config.certificates }}"
     secret: true
     read_by: nginx
-  - file: {path: /usr/local/lib/ha-web, state: directory}
   # It runs only while requests wait, so nothing restarts it.
-  - copy: {src: request_queue.py, dest: /usr/local/lib/ha-web/request-queue}
-    present: "{{ __nginx_config.queue is truthy }}"
   - template: {src: "queue.{item}.j2", dest: "/etc/systemd/system/ha-web-queue.{item}"}
     each: [socket, service]
     present: "{{ __nginx_config.queue is truthy }}"
   - systemd_service: {name: ha-web-queue.socket, state: started, enabled: true}
     present: "{{ __nginx_config.queue is truthy }}"
-  - copy: {src: cache_lock.py, dest: /usr/local/lib/ha-web/cache-lock}
-    present: "{{ __nginx_config.cache_lock is truthy }}"
-    restarts: ha-web-cache-lock
   - template: {src: cache-lock.service.j2, dest: /etc/systemd/system/ha-web-cache-lock.service}
     present: "{{ __nginx_config.cache_lock is truthy }}"
     restarts: ha-web-cache-lock
   - systemd_service: {name: ha-web-cache-lock, state: started, enabled: true}
+    program: /usr/local/bin/ha-web
     present: "{{ __nginx_config.cache_lock is truthy }}"
   - template: {src: nginx.conf.j2, dest: /etc/nginx/nginx.conf, validate: "{{ __nginx_validate }}"}
     read_by: nginx

@@ -1,6 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
+- name: Install the command ha-web
+  ansible.builtin.import_role:
+    name: lvs.ha_web.node
+
 - name: Install and start ha-web-keep
   lvs.ha_web.ensure:
     role: "{{ __packages_role }}"

@@ -24,4 +24,10 @@
   lvs.ha_web.found:
     state: restored
     roles: ["{{ __packages_role | lvs.ha_web.footprint(__packages_steps) }}"]
-  when: __packages_restored.recorded is subset(['packages'])
+  when: &last __packages_restored.recorded is subset(['packages', 'node'])
+
+- name: Uninstall the command ha-web if no role is left
+  ansible.builtin.include_role:
+    name: lvs.ha_web.node
+    tasks_from: uninstall
+  when: *last

@@ -4,6 +4,10 @@
 - name: Run preflight checks
   ansible.builtin.import_tasks: preflight.yml
 
+- name: Install the command ha-web
+  ansible.builtin.import_role:
+    name: lvs.ha_web.node
+
 - name: Configure loopback VIPs, ARP, NAT routes and tunnels
   lvs.ha_web.ensure:
     role: "{{ __realserver_role }}"

@@ -8,13 +8,13 @@ __realserver_steps:
       sysctl_file: "{{ __realserver_arp_file }}"
       values: "{{ __realserver_arp if __realserver_vips else {} }}"
   - template: {src: ha-web-vip@.service.j2, dest: /etc/systemd/system/ha-web-vip@.service}
-  - file: {path: "{{ __realserver_programs }}", state: directory}
-  - template: {src: nat.j2, dest: "{{ __realserver_programs }}/nat", mode: "0755", validate: sh -n %s}
+  - file: {path: /etc/ha-web, state: directory}
+  - template: {src: nat.conf.j2, dest: /etc/ha-web/nat.conf}
     when: "{{ 'nat' in __realserver_config.kinds }}"
-    restarts: "{{ __realserver_config.units | select('match', 'ha-web-nat@') }}"
-  - template: {src: tunnel.j2, dest: "{{ __realserver_programs }}/tunnel", mode: "0755", validate: sh -n %s}
+    read_by: "{{ __realserver_config.units | select('match', 'ha-web-nat@') }}"
+  - template: {src: tunnel.conf.j2, dest: /etc/ha-web/tunnel.conf}
     when: "{{ 'tunnel' in __realserver_config.kinds }}"
-    restarts: "{{ __realserver_config.units | select('match', 'ha-web-tunnel@') }}"
+    read_by: "{{ __realserver_config.units | select('match', 'ha-web-tunnel@') }}"
   - template: {src: "ha-web-{item}@.service.j2", dest: "/etc/systemd/system/ha-web-{item}@.service"}
     each: "{{ __realserver_config.kinds }}"
   - systemd_service: {name: "ha-web-vip@{item}.service", state: started, enabled: true}
@@ -22,13 +22,12 @@ __realserver_steps:
     status: test "$(ip -oneline address show dev lo to {item})"
   - systemd_service: {name: "{item[unit]}", state: started, enabled: true}
     each: "{{ __realserver_config.instances }}"
-    status: "{{ __realserver_programs }}/{item[kind]} status {item[instance]}"
+    status: /usr/local/bin/ha-web {item[kind]} status {item[instance]}
 __realserver_role: {name: realserver}
 
 __realserver_self: "{{ ha_web_topology.nodes[inventory_hostname] }}"
 __realserver_vips: "{{ __realserver_self.local_vips }}"
 __realserver_config: "{{ lookup('lvs.ha_web.role', 'realserver') }}"
-__realserver_programs: /usr/local/lib/ha-web
 __realserver_arp_file: /etc/sysctl.d/60-ha-web-arp.conf
 # Answer ARP only for addresses of the interface that is asked (the VIPs are on lo), and never send a VIP as the source.
 __realserver_arp: "{{ {'net.ipv4.conf.all.arp_ignore': 1, 'net.ipv4.conf.all.arp_announce': 2,

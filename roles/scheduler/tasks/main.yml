@@ -16,6 +16,10 @@
   ansible.builtin.include_role:
     name: lvs.ha_web.packages
 
+- name: Install the command ha-web
+  ansible.builtin.import_role:
+    name: lvs.ha_web.node
+
 - name: Install, configure and start the scheduler
   lvs.ha_web.ensure:
     role: "{{ __scheduler_role }}"

@@ -3,24 +3,12 @@
 ---
 __scheduler_steps:
   - apt: {name: "{{ ['python3', 'tzdata'] + ['python3-pymysql'] * (__scheduler_has_database | int) }}"}
-  - file: {path: "{{ __scheduler_programs }}", state: directory}
-    purge: "**"
-  - file: {path: "{item}", state: directory}
-    each: ["{{ __scheduler_programs }}/ha_web_scheduler", "{{ __scheduler_shared }}/_application"]
-  - copy: {src: ha_web_scheduler/, dest: "{{ __scheduler_programs }}/ha_web_scheduler"}
-    restarts: ha-web-scheduler
-  - copy: {src: "{{ role_path }}/../exporter/files/textfile.py", dest: "{{ __scheduler_programs }}/textfile.py"}
-    restarts: ha-web-scheduler
-  - copy: {src: "{{ role_path }}/../../plugins/module_utils/{item}", dest: "{{ __scheduler_shared }}/{item}"}
-    each: [_atomic_write.py, _application/live.py, _application/model.py, _application/page_cache.py,
-           _application/secret.py]
-    restarts: ha-web-scheduler
   - file: {path: "{{ __scheduler_settings | dirname }}", state: directory, mode: "0700"}
   - template:
       src: settings.json.j2
       dest: "{{ __scheduler_settings }}"
       mode: "0600"
-      validate: "{{ __scheduler_command }} check %s"
+      validate: /usr/local/bin/ha-web check-tasks %s
     diff: false
     restarts: ha-web-scheduler
   # Tasks and workers go on through a restart of the scheduler.
@@ -28,6 +16,7 @@ __scheduler_steps:
     each: [ha-web-task@.service, ha-web-worker@.service, ha-web-scheduler.service]
     restarts: ha-web-scheduler
   - systemd_service: {name: ha-web-scheduler, state: started, enabled: true}
+    program: /usr/local/bin/ha-web
   - template: {src: ha-web-purge.service.j2, dest: /etc/systemd/system/ha-web-purge.service}
     present: "{{ __scheduler_purges }}"
     restarts: ha-web-purge
@@ -36,7 +25,6 @@ __scheduler_steps:
 __scheduler_role:
   name: scheduler
   owns:
-    - "{{ __scheduler_programs }}"
     - "{{ __scheduler_settings | dirname }}"
     - /var/lib/ha-web-scheduler
     - /run/ha-web-scheduler
@@ -44,6 +32,3 @@ __scheduler_role:
 __scheduler_has_database: "{{ ha_web_topology.database.members | length > 0 }}"
 __scheduler_purges: "{{ lookup('lvs.ha_web.role', 'scheduler').purged is truthy }}"
 __scheduler_settings: /etc/ha-web-scheduler/settings.json
-__scheduler_programs: /usr/lib/ha-web-scheduler
-__scheduler_shared: "{{ __scheduler_programs }}/ansible_collections/lvs/ha_web/plugins/module_utils"
-__scheduler_command: /usr/bin/env --chdir={{ __scheduler_programs }} /usr/bin/python3 -E -s -B -m ha_web_scheduler

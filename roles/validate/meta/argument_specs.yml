@@ -177,6 +177,12 @@ argument_specs:
             these are directors. 9443 by default.
         version_added: 0.3.0
         type: int
+      ha_web_status_port:
+        description:
+          - Port of the management addresses at which the hosts ask each other for C(ha-web status). 8850 by default, or
+            the next that no service has. 0 turns the command off.
+        version_added: 0.6.0
+        type: int
       ha_web_management_address:
         description:
           - The address by which a host is managed, where it serves its metrics and has the page. By default its

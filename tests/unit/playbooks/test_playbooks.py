@@ -72,6 +72,12 @@ def test_a_limit_that_leaves_nothing_to_do(hosts: Path, name: str, options: list
     assert "--limit web1 leaves out " in words
 
 
+@pytest.mark.parametrize("name", ["run", "rolling_update"])
+def test_node_of_another_tier_is_refused(hosts: Path, name: str) -> None:
+    code, words = run(hosts, name, "-e", "node=web1,lvs1")
+    assert code and "node names lvs1, and this run can work only on web1, web2" in words, words
+
+
 LEAVING = """
 - hosts: web1
   gather_facts: false
@@ -122,7 +128,7 @@ def test_release_that_is_not_clear(hosts: Path, option: str, words: str) -> None
     [
         ("uninstall", ["-e", "node=web2", "-e", "uninstall_confirm=true"], "To choose hosts, use --limit."),
         ("site", ["-e", "{Node: web2}", "--tags=uninstall", "--limit=web", "--check"], "all hosts are uninstalled"),
-        ("deploy", ["-e", "rollback=true", "--tags=application"], "write -e back=true."),
+        ("deploy", ["-e", "rollback=true", "--tags=application"], "run lvs.ha_web.rollback."),
         ("adopt", ["-e", "write-to=site.yml"], "Write -e write_to="),
     ],
 )

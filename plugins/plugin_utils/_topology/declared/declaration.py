@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
+from itertools import count
 from typing import Any
 
 from ....module_utils._application.model import Application
@@ -20,6 +21,7 @@ from .services import DeclaredRealServer, DeclaredService, DeclaredSorryServer
 from .tracking import DeclaredBfd
 
 DEFAULT_MONITOR_PORT = 9443
+DEFAULT_STATUS_PORT = 8850
 
 
 @dataclass
@@ -82,6 +84,8 @@ class Declaration:
     # The Graphic Monitor: the hosts that have its page; management addresses that differ from the others.
     monitored: bool = True
     monitor_port: int = DEFAULT_MONITOR_PORT
+    # Negative where it is not declared.
+    status_port: int = -1
     monitors: list[str] = field(default_factory=list)
     management: dict[str, str] = field(default_factory=dict)
     mail: FailoverMail | None = None
@@ -153,6 +157,12 @@ class Declaration:
         named += [name for service in self.services for name in service.hosts() if name not in self.directors]
         web = set(self.web)
         return [name for name in dict.fromkeys(named) if name in self.addresses and name not in web]
+
+    def free_port(self, usual: int) -> int:
+        """Return the first port from the usual one that no service and no page has."""
+        taken = {port for service in self.services for port in service.ports}
+        taken |= {self.monitor_port, self.eaccelerator_port}
+        return next(port for port in count(usual) if port not in taken)
 
     def watchers(self) -> list[str]:
         """The hosts that look at all others for the Graphic Monitor. Directors ask each other, too."""

@@ -237,6 +237,7 @@ class Reader:
         hosts, item = [*others, *declared.groups["monitor"]], "ha_web_monitor"
         declared.monitored = Entry(self.found, item, {"": self.shared(item, hosts)}, [""]).boolean("", True)
         declared.monitor_port = self._integer("ha_web_monitor_port", PORTS, DEFAULT_MONITOR_PORT, hosts)
+        declared.status_port = self._integer("ha_web_status_port", (0, PORTS[1]), -1, hosts)
         if declared.monitored:
             declared.monitors = list(declared.groups["monitor"] or declared.directors)
         self._members = list(dict.fromkeys(others + declared.monitors))

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ....module_utils._track_paths import STANDBY
-from ..declared.declaration import Declaration
+from ..declared.declaration import DEFAULT_STATUS_PORT, Declaration
 from ..declared.services import DeclaredService
 from ..model import Bounds, Director, Monitor, Peer, Topology, endpoint
 from ..tiers import TIERS
@@ -60,6 +60,7 @@ def derive(declared: Declaration, tiers: Sequence[OpenPorts]) -> Topology:
             name: endpoint(declared.addresses[name], cache_port) for name in declared.web if cache_port
         },
         monitor=Monitor(declared.monitored, declared.monitors, watching, declared.monitor_port),
+        status_port=declared.status_port if declared.status_port >= 0 else declared.free_port(DEFAULT_STATUS_PORT),
         failover_mail=declared.mail,
         raw=declared.raw,
         blocks=declared.blocks,

@@ -5,11 +5,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from itertools import count
 from typing import TypeVar
 
 from ....module_utils._problems import Problem
-from ..declared.declaration import Declaration
 from ..declared.fields import names
 from ..model import family
 
@@ -28,12 +26,6 @@ def same_names(kind: str, named: Iterable[tuple[str, str]]) -> Iterator[Problem]
     """Of items, each with its name. One without a name has its own error."""
     for name, items in shared_values((item, name) for item, name in named if name):
         yield Problem(names(items), f'have the same name "{name}".', f"Give each {kind} its own name.")
-
-
-def free_port(declared: Declaration, usual: int) -> int:
-    taken = {port for service in declared.services for port in service.ports}
-    taken |= {declared.monitor_port, declared.eaccelerator_port}
-    return next(port for port in count(usual) if port not in taken)
 
 
 def spoken_family(address: str) -> str:

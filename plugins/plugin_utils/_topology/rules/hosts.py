@@ -12,7 +12,7 @@ from ....module_utils._problems import Problem
 from ..declared.declaration import Declaration
 from ..declared.fields import names
 from ..declared.networks import Networks
-from .findings import free_port, shared_values
+from .findings import shared_values
 
 
 def both_groups_have_hosts(declared: Declaration) -> Iterator[Problem]:
@@ -129,5 +129,5 @@ def control_page_has_a_port_of_its_own(declared: Declaration) -> Iterator[Proble
             yield Problem(
                 "ha_web_eaccelerator_port",
                 f"{port} is a port of {service.item}.",
-                f"Choose a free one, such as {free_port(declared, 8405)}.",
+                f"Choose a free one, such as {declared.free_port(8405)}.",
             )

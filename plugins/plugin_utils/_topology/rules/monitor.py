@@ -7,10 +7,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ....module_utils._problems import Problem
-from ..declared.declaration import DEFAULT_MONITOR_PORT, Declaration
+from ..declared.declaration import DEFAULT_MONITOR_PORT, DEFAULT_STATUS_PORT, Declaration
 from ..declared.fields import names
+from ..model import Handover
 from ..tiers import TIERS, exporters
-from .findings import free_port, shared_values
+from .findings import shared_values
 
 _EXPORTERS = {port: f"the {name} exporter" for name, port in exporters(TIERS).items()}
 
@@ -37,7 +38,7 @@ def monitor_has_a_port_of_its_own(declared: Declaration) -> Iterator[Problem]:
     if not declared.monitored:
         return
     port, item = declared.monitor_port, "ha_web_monitor_port"
-    remedy = f"Choose a free one, such as {free_port(declared, DEFAULT_MONITOR_PORT)}, or set ha_web_monitor: false."
+    remedy = f"Choose a free one, such as {declared.free_port(DEFAULT_MONITOR_PORT)}, or set ha_web_monitor: false."
     if port in _EXPORTERS:
         yield Problem(item, f"{port} is the port of {_EXPORTERS[port]}.", remedy)
     if port == declared.eaccelerator_port:
@@ -58,3 +59,10 @@ def exporters_have_ports_of_their_own(declared: Declaration) -> Iterator[Problem
         for service in declared.services:
             if port in service.ports and service.protocol == "tcp":
                 yield Problem(service.item, f"port {port} is that of {what} on web servers.", remedy)
+
+
+def status_has_a_port_of_its_own(declared: Declaration) -> Iterator[Problem]:
+    port = declared.status_port
+    if port > 0 and (port != declared.free_port(port) or port in (*_EXPORTERS, Handover.port)):
+        remedy = f"Choose a free one, such as {declared.free_port(DEFAULT_STATUS_PORT)}."
+        yield Problem("ha_web_status_port", f"the cluster uses port {port} already.", remedy)

@@ -75,7 +75,9 @@ def test_what_the_manual_types_is_taken() -> None:
         ),
         ("uninstall", "app application", "remove one application"),
         ("uninstall", "role tier", "removes all roles"),
-        ("deploy", "rollback roll_back rollBack rolback undo revert release version rollback_to", "-e back=true"),
+        ("deploy", "rollback roll_back rollBack rolback undo revert release version rollback_to", "lvs.ha_web.rollback"),
+        ("rollback", "to version tag relase", "-e release="),
+        ("logs", "follow", "--follow on a host"),
         ("deploy", "Back bacck deploy_back", "-e back="),
         ("deploy", "app apps applications applcaiton application_name app_name", "-e application="),
         ("deploy", "dry_run dry-run dryrun DryRun check check_mode ansible_check_mode", "--check"),
@@ -86,18 +88,18 @@ def test_what_the_manual_types_is_taken() -> None:
         ("database_import", "overwrite", "-e import_overwrite="),
         ("database_recover", "node from exclude withuot", "-e without="),
         ("database_rehearse", "rehearse_node node", "lvs.ha_web.rehearse_failover"),
-        ("rehearse_failover", "node host server", "-e rehearse_node="),
+        ("rehearse_failover", "host server", "-e node="),
         ("rehearse_failover", "kill", "-e rehearse_kill="),
         ("drain", "host nodes Node noed drain_node", "-e node="),
-        ("drain", "back undo", "lvs.ha_web.restore"),
+        ("drain", "back undo", "lvs.ha_web.undrain"),
         ("drain", "force", "-e drain_force="),
-        ("restore", "database restore_database restore_site restore_from", "lvs.ha_web.backups"),
+        ("restore", "database restore_database restore_site restore_from", "lvs.ha_web.backup_restore"),
         ("backups", "database restore_databse restore-database", "-e restore_database="),
         ("backups", "into restore_to", "-e restore_into="),
         ("backups", "from", "-e restore_from="),
-        ("run", "server host node", "--limit"),
+        ("run", "host", "-e node="),
         ("rolling_update", "packages update_package", "-e update_packages="),
-        ("rolling_update", "node", "--limit"),
+        ("rolling_update", "host", "-e node="),
         ("site", "uninstall_confirm", "--tags uninstall"),
         ("site", "uninstall", "Run lvs.ha_web.uninstall"),
         ("site", "tags", "--tags"),
@@ -161,6 +163,11 @@ def test_other_spelling_gives_the_same_value(name: str, given: Any, meant: Any) 
 )
 def test_wrong_value(playbook: str, given: dict[str, Any], words: str) -> None:
     assert words in told(playbook, given)
+
+
+def test_common_name_counts_only_from_the_command_line() -> None:
+    assert not told("logs", {}, {"tier": "frontend", "node": {"hypervisor": "pve1"}})
+    assert "tier: is not one of" in told("logs", {"tier": "frontend"})
 
 
 def test_site_takes_the_arguments_of_uninstall_with_its_tag() -> None:

@@ -21,10 +21,10 @@ import yaml
 from ansible_collections.lvs.ha_web.plugins.module_utils import _acme_paths as paths
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._acme import new_keys
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
-from ha_web_acme import authority, commands, pairs, report, schedule
-from ha_web_acme.configuration import Configuration
-from ha_web_acme.schedule import Failure
-from ha_web_acme.store import RUN, Store
+from ha_web.acme import authority, commands, pairs, report, schedule
+from ha_web.acme.configuration import Configuration
+from ha_web.acme.schedule import Failure
+from ha_web.acme.store import RUN, Store
 from unit.support.certificates import KEY, KEY_TEXT, certificate
 
 WWW, SHOP = "www.example.org", "shop.example.org"

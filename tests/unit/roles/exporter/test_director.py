@@ -12,9 +12,9 @@ import pytest
 from ansible.plugins.filter.core import FilterModule
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.model import ServiceId
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
-from ipvs import declared_at
+from ha_web.exporter.ipvs import declared_at
+from ha_web.exporter.states import Known, parse
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
-from states import Known, parse
 from unit.support.keepalived_examples import EXAMPLES
 
 ROLE = Path(__file__).resolve().parents[4] / "roles/exporter"

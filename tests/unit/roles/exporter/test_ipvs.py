@@ -18,7 +18,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.model import (
     Table,
     Timeouts,
 )
-from ipvs import declared_at, text
+from ha_web.exporter.ipvs import declared_at, text
 
 WEB = {
     "name": "web",

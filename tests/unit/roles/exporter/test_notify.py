@@ -11,10 +11,10 @@ import subprocess
 from pathlib import Path
 from typing import Any
 
-import notify
 import pytest
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace
-from notify import EVENTS, GRACE_S, Reader, number_in, teller
+from ha_web.exporter import notify
+from ha_web.exporter.notify import EVENTS, GRACE_S, Reader, number_in, teller
 from unit.roles.exporter.test_states import CONFIGURATION, UP1
 
 MASTER, STOP = b'INSTANCE "ha_web_ipv4" MASTER 150\n', b'INSTANCE "ha_web_ipv4" STOP 150\n'

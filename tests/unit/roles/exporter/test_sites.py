@@ -9,8 +9,8 @@ from collections import Counter
 from pathlib import Path
 
 import pytest
-import sites
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import HOMES
+from ha_web.exporter import sites
 from unit.support.nginx_conf import render
 
 

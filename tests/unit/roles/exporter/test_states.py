@@ -7,9 +7,9 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from ha_web.exporter.states import Known, Line, Lines, RouterLine, ServerLine, parse, text
 from hypothesis import given
 from hypothesis import strategies as st
-from states import Known, Line, Lines, RouterLine, ServerLine, parse, text
 
 WEB = {
     "name": "web",

@@ -8,7 +8,7 @@ import re
 from dataclasses import dataclass
 
 import pytest
-from units import GRACE_S, Units
+from ha_web.exporter.units import GRACE_S, Units
 
 
 def shown(name: str, active: str, file: str = "enabled", alias: str = "") -> str:

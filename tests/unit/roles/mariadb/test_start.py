@@ -8,7 +8,7 @@ from itertools import product
 from pathlib import Path
 
 import pytest
-from start import FOUND, Peer, State, Wait, join, read_state, release, without_cluster
+from ha_web.database.start import FOUND, Peer, State, Wait, join, read_state, release, without_cluster
 
 OLD, NEW = (10, 11), (11, 8)
 STOPPED, LAST = State("aa", clean=True), State("aa", clean=True, last_to_leave=True)

@@ -13,11 +13,11 @@ from pathlib import Path
 import pytest
 from ansible_collections.lvs.ha_web.plugins.module_utils._application import live
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import MARK, Application
-from ha_web_scheduler import fitness, settings, task
-from ha_web_scheduler.daemon import Scheduler
-from ha_web_scheduler.process import Termination
-from ha_web_scheduler.settings import Settings, Task
-from ha_web_scheduler.store import Result, Row, Store, StoreError, Version
+from ha_web.scheduler import fitness, settings, task
+from ha_web.scheduler.daemon import Scheduler
+from ha_web.scheduler.process import Termination
+from ha_web.scheduler.settings import Settings, Task
+from ha_web.scheduler.store import Result, Row, Store, StoreError, Version
 
 NOON = 1_800_000_000 // 86400 * 86400 + 12 * 3600
 USER = pwd.getpwuid(os.getuid()).pw_name

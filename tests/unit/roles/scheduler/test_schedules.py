@@ -7,8 +7,8 @@ from __future__ import annotations
 from datetime import datetime, timedelta, timezone
 
 import pytest
+from ansible_collections.lvs.ha_web.plugins.module_utils._timetable import Timetable
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._scheduler.schedule import ScheduleError, calendars
-from ha_web_scheduler.timetable import Timetable
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

@@ -68,7 +68,7 @@ def test_warning_says_all(wishes: dict[str, Any], said: list[dict[str, Any]], to
         (
             {"director": "lvs2"},
             f"lvs2 does not hold {VIP}, lvs1 does. Nobody would notice the loss of a backup, so that it would prove"
-            " nothing. Move the VIP first, or leave rehearse_director out. rehearse_node takes any host.",
+            " nothing. Move the VIP first, or leave rehearse_director out. node takes any host.",
         ),
         ({"service": "mail"}, "rehearse_service is 'mail', which cannot be probed over HTTP. These can: web."),
         ({"probe": "nobody"}, "rehearse_probe is nobody, which the inventory does not have."),

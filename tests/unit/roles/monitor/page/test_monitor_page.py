@@ -10,8 +10,8 @@ from pathlib import Path
 from urllib.parse import quote
 
 import pytest
-from ha_web_monitor.view import Seen
-from ha_web_scheduler.metrics import Report
+from ha_web.monitor.view import Seen
+from ha_web.scheduler.metrics import Report
 from lab.report import wait_for
 from lab.settings import BUILD
 from playwright.sync_api import Page, expect

@@ -10,9 +10,9 @@ from pathlib import Path
 
 import pytest
 import yaml
-from ha_web_monitor.alerts import exposition
-from ha_web_monitor.configuration import Configuration
-from ha_web_monitor.view import Scrapes
+from ha_web.monitor.alerts import exposition
+from ha_web.monitor.configuration import Configuration
+from ha_web.monitor.view import Scrapes
 from unit.roles.monitor.prometheus.test_prometheus import RULES, TESTS, run
 from unit.roles.monitor.service import test_monitor_backups as backups
 from unit.roles.monitor.service import test_monitor_database as database

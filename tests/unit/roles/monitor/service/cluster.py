@@ -12,9 +12,9 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.tiers import TIERS
-from ha_web_monitor.configuration import Configuration, load
-from ha_web_monitor.figures import Reader
-from ha_web_monitor.view import Sample, Seen
+from ha_web.monitor.configuration import Configuration, load
+from ha_web.monitor.figures import Reader
+from ha_web.monitor.view import Sample, Seen
 
 NOW = 1_764_000_000.0
 VIP = "10.0.0.100"

@@ -18,8 +18,8 @@ from pathlib import Path
 from typing import Any
 
 from flask.testing import FlaskClient
-from ha_web_monitor.configuration import Configuration
-from ha_web_monitor.web import Service, create
+from ha_web.monitor.configuration import Configuration
+from ha_web.monitor.web import Service, create
 from unit.roles.monitor.service import cluster
 from werkzeug.serving import BaseWSGIServer, make_server
 from werkzeug.test import TestResponse

@@ -8,8 +8,8 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from ha_web_acme import report
-from ha_web_acme.schedule import Failure
+from ha_web.acme import report
+from ha_web.acme.schedule import Failure
 from unit.roles.monitor.service.cluster import NOW, WEB, configuration, seen
 from unit.roles.monitor.service.test_monitor_database import nodes
 from unit.roles.monitor.service.test_monitor_state import codes, told

@@ -17,8 +17,8 @@ from pathlib import Path
 from urllib.parse import parse_qs
 
 import pytest
-from ha_web_monitor import actions
-from ha_web_monitor.orders import Order
+from ha_web.monitor import actions
+from ha_web.monitor.orders import Order
 from unit.roles.monitor.service.cluster import SECRET
 from unit.roles.monitor.service.live import ADDRESSES, Cluster, Host, certificate, live, serving
 

@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 from ansible_collections.lvs.ha_web.plugins.plugin_utils import _monitor
-from ha_web_monitor.configuration import Configuration
-from ha_web_monitor.view import Seen
+from ha_web.monitor.configuration import Configuration
+from ha_web.monitor.view import Seen
 from unit.roles.monitor.service.cluster import BACKUP, DEAD, MASTER, NOW, REFUSING, SILENT, configuration, seen, unit
 from unit.roles.monitor.service.test_monitor_state import Changes, codes, told
 from unit.support.monitor_examples import DATABASE_VIP, GROUPS, VALUES, topology, with_database

@@ -10,8 +10,8 @@ from typing import Any
 from urllib.parse import quote
 
 import pytest
-from ha_web_monitor import audit_log, web
-from ha_web_monitor.security import signed
+from ha_web.monitor import audit_log, web
+from ha_web.monitor.security import signed
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from unit.roles.monitor.service.cluster import SECRET

@@ -54,7 +54,7 @@ def test_it_serves_and_ends_in_time(tmp_path: Path) -> None:
         "PYTHONPATH": f"{REPO}/roles/monitor/files/service:{REPO}/.collections",
     }
     command = [sys.executable, "-m", "gunicorn", "--bind", f"unix:{path}", "--worker-class", "gthread"]
-    command += ["--threads", "96", "--workers", "1", "ha_web_monitor.wsgi:application"]
+    command += ["--threads", "96", "--workers", "1", "ha_web.monitor.wsgi:application"]
     with subprocess.Popen(command, env=environment, cwd=tmp_path, stderr=subprocess.PIPE, text=True) as service:
         try:
             deadline = time.monotonic() + 10

@@ -10,9 +10,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ha_web_monitor import audit_log, timeline
-from ha_web_monitor.audit_log import AuditLog
-from ha_web_monitor.configuration import Configuration
+from ha_web.monitor import audit_log, timeline
+from ha_web.monitor.audit_log import AuditLog
+from ha_web.monitor.configuration import Configuration
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from unit.roles.monitor.service import cluster as files

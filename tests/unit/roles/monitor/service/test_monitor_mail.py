@@ -7,10 +7,10 @@ from __future__ import annotations
 from email.message import EmailMessage
 
 import pytest
-from ha_web_monitor.findings.causes import Cause
-from ha_web_monitor.findings.model import Finding
-from ha_web_monitor.mailer import subject
-from ha_web_monitor.outbox import Outbox
+from ha_web.monitor.findings.causes import Cause
+from ha_web.monitor.findings.model import Finding
+from ha_web.monitor.mailer import subject
+from ha_web.monitor.outbox import Outbox
 
 HOST = Finding("warning", "host_down", "host", "", [], [{"node": "a"}])
 SERVER = Finding("warning", "server_down", "server", "", [], [{"server": "a"}])

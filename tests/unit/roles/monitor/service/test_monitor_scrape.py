@@ -17,10 +17,10 @@ from typing import Any
 from urllib.parse import parse_qs
 
 import pytest
-from ha_web_monitor import scrape, state, transport, web
-from ha_web_monitor.figures import WANTED, Reader
-from ha_web_monitor.scrape import Record, Scraper, Target
-from ha_web_monitor.transport import LIMIT, TransportError, request
+from ha_web.monitor import scrape, state, transport, web
+from ha_web.monitor.figures import WANTED, Reader
+from ha_web.monitor.scrape import Record, Scraper, Target
+from ha_web.monitor.transport import LIMIT, TransportError, request
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from unit.roles.monitor.service import cluster as files

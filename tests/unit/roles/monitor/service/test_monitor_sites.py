@@ -8,8 +8,8 @@ from collections import Counter
 from graphlib import TopologicalSorter
 
 import pytest
-from ha_web_monitor.findings.causes import _RULES
-from sites import Sites
+from ha_web.exporter.sites import Sites
+from ha_web.monitor.findings.causes import _RULES
 from unit.roles.monitor.service import test_monitor_database as database
 from unit.roles.monitor.service.cluster import (
     BACKUP,

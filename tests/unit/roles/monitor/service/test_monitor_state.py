@@ -11,9 +11,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ha_web_monitor.configuration import Configuration, Node
-from ha_web_monitor.state import state
-from ha_web_monitor.view import Seen
+from ha_web.monitor.configuration import Configuration, Node
+from ha_web.monitor.state import state
+from ha_web.monitor.view import Seen
 from unit.roles.monitor.service.cluster import (
     APACHE,
     BACKUP,

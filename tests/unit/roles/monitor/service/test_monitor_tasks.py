@@ -5,11 +5,11 @@
 from __future__ import annotations
 
 import pytest
-from ha_web_scheduler import metrics
-from ha_web_scheduler.metrics import Report
-from ha_web_scheduler.settings import Settings, Task
-from ha_web_scheduler.store import Result, Row
-from ha_web_scheduler.worker import Status
+from ha_web.scheduler import metrics
+from ha_web.scheduler.metrics import Report
+from ha_web.scheduler.settings import Settings, Task
+from ha_web.scheduler.store import Result, Row
+from ha_web.scheduler.worker import Status
 from unit.roles.monitor.service.cluster import DEAD, NOW, WEB, configuration, seen
 from unit.roles.monitor.service.test_monitor_sites import WITHOUT_WEB2, tree
 from unit.roles.monitor.service.test_monitor_state import codes, told

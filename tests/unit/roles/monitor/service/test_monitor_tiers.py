@@ -10,9 +10,9 @@ from pathlib import Path
 import pytest
 from ansible_collections.lvs.ha_web.plugins.plugin_utils import _monitor
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.tiers import TIERS, Tier
-from ha_web_monitor.alerts import exposition
-from ha_web_monitor.configuration import Configuration
-from ha_web_monitor.scrape import targets
+from ha_web.monitor.alerts import exposition
+from ha_web.monitor.configuration import Configuration
+from ha_web.monitor.scrape import targets
 from unit.roles.monitor.service.cluster import DEAD, NOW, REFUSING, SILENT, configuration, seen, unit, well
 from unit.roles.monitor.service.test_monitor_state import Changes, codes, told
 from unit.support.monitor_examples import GROUPS, VALUES, topology

@@ -11,9 +11,9 @@ from typing import Any
 from urllib.parse import parse_qs, urlsplit
 
 import pytest
-from ha_web_monitor import web
-from ha_web_monitor.configuration import ConfigurationError, load
-from ha_web_monitor.security import DeniedError, Gate, signed
+from ha_web.monitor import web
+from ha_web.monitor.configuration import ConfigurationError, load
+from ha_web.monitor.security import DeniedError, Gate, signed
 from unit.roles.monitor.service import cluster as files
 from unit.roles.monitor.service.live import ORIGIN, Cluster, live, serving
 
@@ -223,7 +223,7 @@ def test_an_agent_answers_once(cluster: Cluster) -> None:
 def test_an_agent_and_time(quiet: Cluster, monkeypatch: pytest.MonkeyPatch, seconds: int) -> None:
     at = time.time() + seconds
     with monkeypatch.context() as patch:
-        patch.setattr("ha_web_monitor.security.time.time", lambda: at)
+        patch.setattr("ha_web.monitor.security.time.time", lambda: at)
         headers = signed(files.SECRET.encode(), "lvs2", "GET", "/agent/configuration")
     assert quiet.lvs2.app.test_client().get("/agent/configuration", headers=headers).status_code == 403
 

@@ -1,0 +1,13 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+# What it does and takes: docs/playbooks.md.
+---
+- name: Check the arguments
+  ansible.builtin.import_playbook: plays/arguments.yml
+  vars: {__playbook: rollback}
+
+- name: Return to an earlier release
+  ansible.builtin.import_playbook: plays/release.yml
+  vars:
+    deploy_back: true
+    __application_rollback_to: "{{ lookup('lvs.ha_web.argument', 'release') or '' }}"

@@ -1,0 +1,10 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+# What it does and takes: docs/playbooks.md.
+---
+- name: Check the arguments
+  ansible.builtin.import_playbook: plays/arguments.yml
+  vars: {__playbook: undrain}
+
+- name: Put drained servers back into the pool
+  ansible.builtin.import_playbook: plays/undrain.yml

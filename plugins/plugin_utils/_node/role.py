@@ -1,0 +1,25 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""The role's one call."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+from .._inventory import plain
+from .._role import Role
+from .package import package
+from .status import settings
+
+
+def configure(role: Role, status: bool = False) -> dict[str, Any]:
+    """Return the package, or with ``status`` the settings of its commands."""
+    if not status:
+        return {"errors": "", **package()}
+    found = settings(plain(role.topology), role.host, role.applications if "web" in role.node["tiers"] else [])
+    return {
+        "errors": "",
+        "text": f"{json.dumps(found, indent=1)}\n",
+        **{key: found[key] for key in ("listen", "allowed")},
+    }

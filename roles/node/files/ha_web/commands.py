@@ -1,0 +1,74 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""The command ha-web. It imports only what is asked for: most of these stay in memory, each as a process."""
+
+from __future__ import annotations
+
+import os
+import sys
+
+_USAGE = """usage: ha-web COMMAND [--help]
+
+  status   show the whole cluster, and what to do about its faults
+  logs     show or follow this host's logs of an application or a tier
+  backup   list, make and prove backups
+  acme     show and order certificates"""
+
+# Each is a script, or a module whose main takes the arguments.
+COMMANDS = {
+    "status": "status.command",
+    "logs": "logs.command",
+    "backup": "backup",
+    "acme": "acme.commands",
+    # Internal. Most have the name of their unit.
+    "cache-lock": "web.cache_lock",
+    "certificates": "exporter.certificates",
+    "check-tasks": "scheduler.check",
+    "database-probe": "database.probe",
+    "database-start": "database.start",
+    "database-watcher": "database.watch",
+    "disks": "exporter.disks",
+    "glusterfs-watcher": "storage.bricks",
+    "handover": "network/handover.sh",
+    "htaccess": "exporter.htaccess",
+    "ipvs-reader": "exporter.ipvs",
+    "keep": "network/keep.sh",
+    "keepalived-shown": "director.show",
+    "keepalived-stop": "director/stop.sh",
+    "local-reads": "storage.local_reads",
+    "monitor-mail": "monitor.mailer",
+    "nat": "network/nat.sh",
+    "notify": "exporter.notify",
+    "purge": "scheduler.purge",
+    "queue": "web.request_queue",
+    "report": "status.report",
+    "reset": "director.reset",
+    "scheduler": "scheduler.daemon",
+    "shutdown": "director.shutdown",
+    "sites": "exporter.sites",
+    "sst-filter": "database.sst_filter",
+    "storage": "storage.watch",
+    "task": "scheduler.task",
+    "tunnel": "network/tunnel.sh",
+    "unused": "unused",
+    "vrrp-guard": "director.vrrp_guard",
+    "worker": "scheduler.worker",
+}
+
+
+def main() -> int | str | None:
+    """Return the exit code, or an error. A link ha-web-NAME runs the command NAME."""
+    linked = os.path.basename(sys.argv[0]).split("-", 2)[2:]
+    name, *arguments = [*linked, *sys.argv[1:]] or ["help"]
+    if name in ("help", "--help", "-h"):
+        print(_USAGE)
+        return 0
+    if name not in COMMANDS:
+        print(f"ha-web has no command {name!r}.\n{_USAGE}", file=sys.stderr)
+        return 2
+    if COMMANDS[name].endswith(".sh"):
+        script = os.path.join(os.path.dirname(__file__), COMMANDS[name])
+        # Python ignores SIGPIPE, which the script's pipes would inherit.
+        os.execv("/usr/bin/env", ["env", "--default-signal=PIPE", script, *arguments])
+    result: int | str | None = __import__(f"ha_web.{COMMANDS[name]}", fromlist=["main"]).main(*arguments)
+    return result

@@ -1,0 +1,63 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Whether the systemd units of a node's tiers run."""
+
+from __future__ import annotations
+
+import subprocess
+from collections.abc import Callable, Sequence
+from fnmatch import fnmatchcase
+
+from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import metric
+
+GRACE_S = 15.0  # a restart is no fault
+_SUFFIXES = (".service", ".socket", ".target", ".timer", ".mount", ".path")
+
+
+def systemctl(*arguments: str) -> str:
+    """Return what systemctl prints; nothing if systemd does not answer."""
+    try:
+        return subprocess.run(["systemctl", *arguments], capture_output=True, text=True, timeout=10, check=False).stdout
+    except (OSError, subprocess.TimeoutExpired):
+        return ""
+
+
+class Units:
+    """Watches units by their patterns. Of several units that match a pattern, one must run."""
+
+    def __init__(self, patterns: Sequence[str], ask: Callable[..., str] = systemctl) -> None:
+        self._globs = {one: one if one.endswith(_SUFFIXES) else f"{one}.service" for one in patterns}
+        self._ask = ask
+        self.inactive_since: dict[str, float] = {}
+
+    def metrics(self, now: float, grace_s: float = GRACE_S) -> str:
+        """Return the state of each unit that is in use."""
+        found = self._in_use()
+        inactive = [pattern for pattern, (_name, active, _activating) in found.items() if not active]
+        booting = (
+            grace_s and inactive and self._ask("is-system-running").strip() in ("initializing", "starting", "stopping")
+        )
+        self.inactive_since = {one: now if booting else self.inactive_since.get(one, now) for one in inactive}
+        samples = []
+        for pattern, (name, active, _activating) in found.items():
+            state = "running" if active else "starting" if now - self.inactive_since[pattern] < grace_s else "stopped"
+            samples.append(({"pattern": pattern, "unit": name, "state": state}, 1))
+        states = metric("ha_web_unit_state", "gauge", "The state of a unit that the node's tiers need.", samples)
+        busy = [({"unit": name}, 1) for name, _active, activating in found.values() if activating]
+        return states + metric("ha_web_unit_activating", "gauge", "A unit whose program runs and is not ready.", busy)
+
+    def _in_use(self) -> dict[str, tuple[str, bool, bool]]:
+        if not self._globs:
+            return {}
+        shown = self._ask("show", "--property=Id,Names,UnitFileState,ActiveState,SubState", "--", *self._globs.values())
+        found: dict[str, tuple[str, bool, bool]] = {}
+        for block in shown.split("\n\n"):
+            unit = dict(line.split("=", 1) for line in block.splitlines() if "=" in line)
+            active = unit.get("ActiveState") in ("active", "reloading", "refreshing")
+            # A role that has no work on a node does not install its unit, or disables it.
+            if not active and unit.get("UnitFileState", "") in ("", "disabled"):
+                continue
+            for pattern, glob in self._globs.items():
+                if any(fnmatchcase(name, glob) for name in unit["Names"].split()) and (active or pattern not in found):
+                    found[pattern] = (unit["Id"].removesuffix(".service"), active, unit.get("SubState") == "start")
+        return found

@@ -1,0 +1,48 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Asks all nodes for their reports, at once."""
+
+from __future__ import annotations
+
+import socket
+import threading
+import time
+
+from ..monitor.figures import Reader
+from ..monitor.view import Sample, Scrapes, Seen
+from ..settings import Settings
+
+# As a host counts for the monitor that has been silent for long.
+_GONE = Seen(failures=3, failing=float("inf"))
+
+
+def ask(settings: Settings, seconds: float) -> Scrapes:
+    """Return after so many seconds at the latest."""
+    end, port = time.monotonic() + seconds, settings["port"]
+    found: dict[tuple[str, str], Seen] = {}
+
+    def fetch(key: tuple[str, str], address: str) -> None:
+        source = settings["sources"]["ipv6" if ":" in address else "ipv4"]
+        try:
+            # The kernel of a busy host answers too, so a dead one is not waited for long.
+            with socket.create_connection((address, port), 4, (source, 0)) as line, line.makefile("rb") as file:
+                found[key] = Seen(error=f"it has not reported within {seconds:g} s", refused=True)
+                line.settimeout(None)
+                figures = Reader().read(file.read().decode())
+            if not figures.all("node_time_seconds"):
+                raise ValueError
+            found[key] = Seen((Sample(0, figures),))
+        except (ConnectionError, ValueError):
+            found[key] = Seen(error=f"its port {port} gives no report", refused=True)
+        except OSError as error:
+            if error.strerror:
+                found[key] = _GONE._replace(error=f"port {port} of {address}: {error.strerror}")
+
+    threads = []
+    for node in settings["cluster"]["nodes"]:
+        found[node["name"], "node"] = _GONE._replace(error=f"port {port} of {node['address']} is silent")
+        threads.append(threading.Thread(target=fetch, args=((node["name"], "node"), node["address"]), daemon=True))
+        threads[-1].start()
+    for thread in threads:
+        thread.join(max(end - time.monotonic(), 0))
+    return dict(found)

@@ -1,0 +1,119 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""What a node answers ha-web status: the metrics by which the monitor judges it.
+
+What an exporter has just written is taken as it is. All else is read now, so no exporter is needed.
+"""
+
+from __future__ import annotations
+
+import os
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import suppress
+
+from ansible_collections.lvs.ha_web.plugins.module_utils._galera import layout as database
+from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs import layout as bricks
+from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import TEXTFILES, UNEXPORTED, gauge, metric, publish
+
+from ..exporter import disks, notify
+from ..exporter.states import PARTS, Known, RouterLine
+from ..exporter.units import Units
+from ..settings import Settings, load
+
+_FRESH_S = 8
+_TEXTFILES = {"nfs": "storage", "scheduler": "scheduler", "backup": "backup", "acme": "acme", "exporter": "htaccess"}
+
+
+def _read(*paths: str, since: float = 0) -> str:
+    """Return the first of these files that was written since then."""
+    for path in paths:
+        with suppress(OSError), open(path, encoding="utf-8", errors="replace") as file:
+            if os.fstat(file.fileno()).st_mtime >= since:
+                return file.read()
+    return ""
+
+
+def _textfile(name: str, since: float = 0) -> str:
+    return _read(*(f"{folder}/ha_web_{name}.prom" for folder in (TEXTFILES, UNEXPORTED)), since=since)
+
+
+def _file_systems() -> Iterator[str]:
+    """Only those of local disks, each once: a share may hang."""
+    lines = map(str.split, reversed(_read("/proc/self/mounts").splitlines()))
+    mounts = {line[0]: line[1] for line in lines if line[0].startswith("/dev/") and not line[2].startswith("fuse")}
+    for device, path in mounts.items():
+        with suppress(OSError):
+            disk = os.statvfs(path)
+            sizes = {"size_bytes": disk.f_blocks * disk.f_frsize, "avail_bytes": disk.f_bavail * disk.f_frsize}
+            for name, value in {**sizes, "readonly": disk.f_flag & os.ST_RDONLY}.items():
+                yield metric(
+                    f"node_filesystem_{name}", "gauge", name, [({"device": device, "mountpoint": path}, value)]
+                )
+
+
+def _keepalived(director: Settings, addresses: dict[str, str]) -> str:
+    """By its processes and the kernel's addresses. A router in the state FAULT looks like a backup."""
+    known = Known(director, {"up": {part: bool(notify.teller(part)) for part in PARTS}})
+    for name, vips in director["routers"].items():
+        known.take(RouterLine(name, "master" if any(one["address"] in addresses for one in vips) else "backup"), 0)
+    return notify.figures(director, known, addresses, time.time())
+
+
+# Each of these imports takes longer than all that the report reads.
+
+
+def _table(director: Settings) -> str:
+    from ..exporter import ipvs  # noqa: PLC0415
+
+    return ipvs.once(director)
+
+
+def _sites() -> str:
+    from ..exporter import sites  # noqa: PLC0415
+
+    return sites.text(sites.Sites(), ())
+
+
+def _certificates() -> str:
+    """openssl starts for each, so the result is kept until they change."""
+    folders = filter(os.path.isdir, ("/etc/nginx/tls", "/etc/ha-web-monitor/tls"))
+    changed = [os.stat(one).st_mtime for one in folders if os.listdir(one)]
+    if not changed:
+        return ""
+    if not (text := _textfile("certificates", max(changed))):
+        from ..exporter import certificates  # noqa: PLC0415
+
+        text = certificates.text()
+        publish(f"{UNEXPORTED}/ha_web_certificates.prom", text)
+    return text
+
+
+def report(settings: Settings) -> Iterator[str]:
+    yield Units(settings["units"]).metrics(0, grace_s=0)
+    yield disks.read_only()
+    yield from _file_systems()
+    yield _certificates()
+    vips = [vip for vip, hosts in settings["vips"].items() if settings["host"] in hosts]
+    addresses, fresh = notify.addresses() if vips else {}, time.time() - _FRESH_S
+    yield metric("ha_web_holds", "gauge", "A VIP of this host.", [({"vip": x}, 1) for x in vips if x in addresses])
+    if director := settings["director"]:
+        yield _textfile("keepalived", fresh) or _keepalived(director, addresses)
+        yield _textfile("ipvs", fresh) or _table(director)
+    if "nginx" in settings["roles"]:
+        yield _textfile("sites", fresh) or _sites()
+    yield from (_textfile(name) for role, name in _TEXTFILES.items() if role in settings["roles"])
+    yield _read(database.FIGURES) + _read(f"{bricks.RUN}/glusterfs.prom")
+    if reason := _read(database.WAITING):
+        yield metric("ha_web_database_waiting", "gauge", "Why MariaDB has not started.", [({"reason": reason}, 1)])
+    # Last, so a report with it is whole.
+    yield gauge("node_time_seconds", "The host's clock.", time.time())
+
+
+def main() -> None:
+    """The socket refuses strangers too, where the kernel has the means."""
+    settings = load()
+    if os.environ.get("REMOTE_ADDR") in (None, *settings["allowed"]):
+        with suppress(BrokenPipeError, ConnectionResetError), sys.stdout.buffer as output:
+            output.write("".join(report(settings)).encode(errors="replace"))

@@ -1,0 +1,211 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Watches this host's bricks: ha-web glusterfs-watcher ADDRESS FIRST-PORT LAST-PORT PATTERN
+
+It starts bricks and self-heal daemons that have ended, which glusterd does not, and makes clients reconnect. For
+monitor and audit it writes which bricks run, which files do not heal, and how much room is left.
+"""
+
+from __future__ import annotations
+
+import glob
+import json
+import os
+import re
+import socket
+import subprocess
+import threading
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack, suppress
+from itertools import islice
+from pathlib import Path
+from typing import Any
+
+from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace
+from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import gauge, metric
+
+from ..systemd import Notifier
+
+_PAUSE_S = 2
+_BRICK, _HEALER = "brick", "self-heal daemon"
+# glusterd itself restarts the self-heal daemon whenever a volume changes.
+_DOWN_S = {_BRICK: 10, _HEALER: 30}
+_OFF = ("off", "disable", "no", "false", "0")
+_STANDSTILL_S = 45
+# A client tries every 3 s.
+_LISTEN_S = 4
+# For a client that was cut off while the bricks started.
+_AGAIN_S = 600
+_COUNTED = 10000
+_NAMED = 5
+# Of the disk, besides the reserve.
+_FILLING = 0.05
+_MEANINGS = {
+    "brick_up": "Whether this host's brick runs.",
+    "pending_files": "Files that another brick lacks.",
+    "room_bytes": "What is left until writes are refused.",
+    "filling": "Whether little is left.",
+}
+_TOP = "00000000-0000-0000-0000-000000000001"
+
+
+def pairs(file: Path) -> dict[str, str]:
+    return dict(re.findall(r"(?m)^([^=\n]+)=(.*)", file.read_text(encoding="utf-8")))
+
+
+def path_of(brick: Path, gfid: str) -> str:
+    """Return a file's path in the share. Folders have a link by their ID, and files name their folder's ID."""
+    handle = brick / ".glusterfs" / gfid[:2] / gfid[2:4] / gfid
+    with suppress(OSError, StopIteration, ValueError):
+        if gfid == _TOP:
+            return "/"
+        if handle.is_symlink() and handle.is_dir():
+            return f"/{handle.resolve().relative_to(brick.resolve())}"
+        keys = os.listxattr(handle, follow_symlinks=False)
+        key = next(one for one in keys if one.startswith("trusted.gfid2path."))
+        folder, name = os.getxattr(handle, key, follow_symlinks=False).decode(errors="replace").split("/", 1)
+        return f"{path_of(brick, folder).rstrip('/')}/{name}"
+    return f"<gfid:{gfid}>"
+
+
+def pending(brick: Path) -> set[str]:
+    """Return the IDs of files that another brick lacks."""
+    with suppress(OSError), os.scandir(brick / ".glusterfs/indices/xattrop") as entries:
+        return {one.name for one in islice(entries, _COUNTED) if not one.name.startswith("xattrop")}
+    return set()
+
+
+def running(folder: str, argument: bytes) -> set[int]:
+    """Return the processes of a folder's PID files that still run with an argument."""
+    pids = set()
+    for file in glob.glob(f"/run/gluster/{folder}/*.pid"):
+        with suppress(OSError, ValueError):
+            pid = int(Path(file).read_bytes())
+            if argument in Path(f"/proc/{pid}/cmdline").read_bytes():
+                pids.add(pid)
+    return pids
+
+
+def brick_pids(volume: str = "*") -> set[int]:
+    return running(f"vols/{volume}", b"--brick-name")
+
+
+class Volume:
+    def __init__(self, folder: Path) -> None:
+        self._folder, self._name = folder, folder.name
+        self._healed_at = time.monotonic()
+        self._ran_at = dict.fromkeys(_DOWN_S, self._healed_at)
+        self._pending: set[str] = set()
+        self._standstills = 0
+        self._asking: subprocess.Popen[str] | None = None
+        self._starting: subprocess.Popen[str] | None = None
+
+    def look(self, address: str) -> dict[str, Any]:
+        info = pairs(self._folder / "info")
+        brick = Path(pairs(next(self._folder.glob(f"bricks/{address}:*")))["path"])
+        up = bool(brick_pids(self._name))
+        self._keep_running(_BRICK, up or info["status"] != "1" or not (brick / ".glusterfs").is_dir())
+        # One daemon heals all volumes. It may drop one whose brick is replaced, and then has no PID file for it.
+        heals = bool(running(f"shd/{self._name}", b"glustershd"))
+        self._keep_running(_HEALER, heals or not up or info.get("cluster.self-heal-daemon", "").lower() in _OFF)
+        self._follow_healing(pending(brick))
+        disk = os.statvfs(brick if brick.exists() else brick.parent)
+        size = disk.f_blocks * disk.f_frsize
+        room = disk.f_bavail * disk.f_frsize - size * float(info.get("storage.reserve", 1)) / 100
+        unhealed = islice(sorted(self._pending), _NAMED) if self._standstills > 1 else ()
+        return {
+            "brick_up": up,
+            "pending_files": len(self._pending),
+            "room_bytes": max(0, int(room)),
+            "filling": room < size * _FILLING or disk.f_favail < disk.f_files * _FILLING,
+            "unhealed": sorted(printable(path_of(brick, gfid)) for gfid in unhealed),
+        }
+
+    def _keep_running(self, part: str, as_it_should: bool) -> None:
+        if as_it_should or (self._starting and self._starting.poll() is None):
+            self._ran_at[part] = time.monotonic()
+        elif time.monotonic() - self._ran_at[part] > _DOWN_S[part]:
+            self._ran_at[part] = time.monotonic()
+            # Not if somebody has stopped them.
+            units = ["glusterd", "ha-web-glusterfs-bricks"]
+            if not any(subprocess.call(["systemctl", "is-active", "--quiet", unit]) for unit in units):
+                print(f"<4>The {part} of {self._name} does not run. Starting it.", flush=True)
+                self._starting = self._gluster("start", self._name, "force")
+
+    def _follow_healing(self, files: set[str]) -> None:
+        """Count how often in a row no file has healed for a while, although all bricks were there."""
+        if not files or self._pending - files:
+            self._healed_at, self._standstills = time.monotonic(), 0
+        self._pending = files
+        if self._asking and self._asking.poll() is not None:
+            connected = self._asking.communicate()[0].count("Status: Connected") == 3
+            self._asking, self._healed_at = None, time.monotonic()
+            self._standstills = self._standstills + 1 if connected else 0
+        elif not self._asking and time.monotonic() - self._healed_at > _STANDSTILL_S:
+            self._asking = self._gluster("heal", self._name, "info", "summary")
+
+    @staticmethod
+    def _gluster(*words: str) -> subprocess.Popen[str]:
+        """It can hang for minutes, so nobody waits for it."""
+        command = ["timeout", "600", "gluster", "--mode=script", "volume", *words]
+        return subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
+
+
+def brick_ports() -> set[int]:
+    """Also of bricks that do not listen yet. It reads all processes, which is too slow for polling."""
+    ports: set[int] = set()
+    for file in glob.glob("/proc/[0-9]*/cmdline"):
+        with suppress(OSError):
+            words = Path(file).read_bytes()
+            ports.update(map(int, re.findall(rb"^/usr/sbin/glusterfsd\0.*\0--brick-port\0(\d{1,5})\0", words)))
+    return ports
+
+
+def reconnect_clients(address: str, ports: range) -> None:
+    """A brick gets a new port at each start, and GlusterFS 11 tries the former one until a connection succeeds.
+
+    So all free ports listen for a moment: half of them at a time, since another brick may need one.
+    """
+    while True:
+        known, due = brick_pids(), time.monotonic() + _AGAIN_S
+        for half in (ports[::2], ports[1::2]):
+            with ExitStack() as listeners:
+                for port in set(half) - brick_ports():
+                    with suppress(OSError):
+                        listeners.enter_context(socket.create_server((address, port)))
+                time.sleep(_LISTEN_S)
+        while brick_pids() == known and time.monotonic() < due:
+            time.sleep(_PAUSE_S)
+
+
+def printable(path: str) -> str:
+    """Visitors choose the names of uploads."""
+    return "".join(one if one.isprintable() else "?" for one in path)[:200]
+
+
+def figures(status: dict[str, dict[str, Any]]) -> Iterator[str]:
+    yield gauge("ha_web_glusterfs_timestamp_seconds", "When this was written.", int(time.time()))
+    for name, meaning in _MEANINGS.items():
+        samples = [({"volume": key}, int(one[name])) for key, one in status.items()]
+        yield metric(f"ha_web_glusterfs_{name}", "gauge", meaning, samples)
+    files = [({"volume": key, "path": path}, 1) for key, one in status.items() for path in sorted(set(one["unhealed"]))]
+    yield metric("ha_web_glusterfs_unhealed", "gauge", "A file that does not heal.", files)
+
+
+def main(address: str, first: str, last: str, pattern: str) -> None:
+    """The pattern is for glusterd's folders of the volumes."""
+    systemd, run = Notifier(), os.environ["RUNTIME_DIRECTORY"]
+    threading.Thread(target=reconnect_clients, args=(address, range(int(first), int(last) + 1)), daemon=True).start()
+    volumes: dict[str, Volume] = {}
+    while True:
+        volumes = {folder: volumes.get(folder) or Volume(Path(folder)) for folder in sorted(glob.glob(pattern))}
+        status = {}
+        for folder, volume in volumes.items():
+            # A volume that is being made, or has no brick here yet.
+            with suppress(OSError, KeyError, StopIteration):
+                status[Path(folder).name] = volume.look(address)
+        replace(f"{run}/status.json", json.dumps(status), durable=False)
+        replace(f"{run}/glusterfs.prom", "".join(figures(status)), durable=False)
+        systemd.alive()
+        time.sleep(_PAUSE_S)

@@ -1,0 +1,145 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Mounts what is missing as soon as its server answers, and says what does not: ha-web storage SETTINGS
+
+Each share has a thread, so that a lost server holds up no other.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import threading
+import time
+from collections.abc import Mapping
+from contextlib import suppress
+from functools import partial
+from typing import NoReturn
+
+from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace
+from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import TEXTFILES, gauge, metric, publish
+
+from ..systemd import Notifier
+from . import decisions, mounts
+from .decisions import Policy, Share, State
+
+_PAUSE_S = 1
+# Between failed mounts, which must not fill the journal.
+_RETRY_S = 5
+_REPORT_S = 5
+# nginx starts after the first report.
+_FIRST_REPORT_S = 40
+
+
+class Watcher(threading.Thread):
+    """Of one share. It is ``settled`` after its first round."""
+
+    def __init__(self, share: Share, policy: Policy, changed: threading.Event) -> None:
+        super().__init__(daemon=True)
+        self.share, self.state, self.settled = share, State(), False
+        self._policy, self._changed = policy, changed
+        self._round_at = self._retry_at = time.monotonic()
+
+    def hangs(self) -> bool:
+        """The longest round is a detach in which each command times out."""
+        return not self.is_alive() or time.monotonic() - self._round_at > 60 + 15 * self._policy.check_timeout
+
+    def run(self) -> NoReturn:
+        while True:
+            if mount := mounts.mount_id(self.share):
+                # One for each mount: a late answer is that of the last.
+                probe = mounts.Probe(partial(mounts.reach, self.share))
+                while mounts.mount_id(self.share) == mount:
+                    self._check(probe, mount)
+                    self._rest()
+                probe.close()
+                self.state = self.state._replace(failing_since=None)
+            else:
+                self._mount()
+                self._rest()
+
+    def _check(self, probe: mounts.Probe, mount: bytes) -> None:
+        share, seconds = self.share, self._policy.check_timeout
+        answer = probe.ask(_PAUSE_S / 2 if self.state.answer == decisions.SILENT else seconds)
+        self._set(decisions.answered(self.state, answer, self._round_at))
+        if self.state.there or mounts.mount_id(share) != mount:
+            return
+        if decisions.must_remount(share, self.state, partial(mounts.client_runs, share)):
+            print(f"<4>Unmounting {share.path}: {os.strerror(self.state.answer)}.", flush=True)
+            mounts.unmount(share, seconds, "--lazy")
+        elif decisions.must_detach(share, self.state, self._policy, time.monotonic(), self._host_answers):
+            print(f"<4>Unmounting {share.path} by force.", flush=True)
+            mark(share.away_file, True)
+            mounts.detach(share, seconds)
+
+    def _host_answers(self) -> bool:
+        return mounts.port_state(self.share.servers[0], self.share.port, 1) != "silent"
+
+    def _mount(self) -> None:
+        # At once, since mounting may take long.
+        self._set(decisions.UNMOUNTED)
+        ports = (mounts.port_state(one, self.share.port, self._policy.check_timeout) for one in self.share.servers)
+        if time.monotonic() >= self._retry_at and "open" in ports:
+            if mounts.mount(self.share):
+                self._set(State())
+            else:
+                self._retry_at = time.monotonic() + _RETRY_S
+
+    def _set(self, state: State) -> None:
+        if state.there or state.missing:
+            mark(self.share.away_file, state.missing)
+        if state != self.state:
+            self.state = state
+            self._changed.set()
+
+    def _rest(self) -> None:
+        if not self.settled:
+            self.settled = True
+            self._changed.set()
+        # Silence has taken its time already.
+        if self.state.answer != decisions.SILENT:
+            time.sleep(_PAUSE_S)
+        self._round_at = time.monotonic()
+
+
+def mark(path: str, present: bool) -> None:
+    """For nginx, and for keepalived, which must never read it empty."""
+    with suppress(OSError):
+        if not present:
+            os.unlink(path)
+        elif not os.path.exists(path):
+            replace(path, "1\n", durable=False)
+
+
+def metrics(states: Mapping[Share, State]) -> str:
+    samples = [({"path": share.path}, int(state.there)) for share, state in states.items()]
+    written = gauge("ha_web_storage_timestamp_seconds", "When this was written.", int(time.time()))
+    return f"{written}{metric('ha_web_storage_mounted', 'gauge', 'Whether a share is mounted and answers.', samples)}"
+
+
+def main(path: str) -> NoReturn:
+    with open(path, encoding="utf-8") as file:
+        settings = json.load(file)
+    systemd, policy, changed = Notifier(), Policy(**settings["policy"]), threading.Event()
+    shares = [Share(**{**one, "servers": tuple(one["servers"])}) for one in settings["shares"]]
+    watchers = [Watcher(share, policy, changed) for share in shares]
+    for one in watchers:
+        one.start()
+    told, due = "", time.monotonic() + _FIRST_REPORT_S
+    while True:
+        changed.wait(_REPORT_S)
+        changed.clear()
+        ready = all(one.settled for one in watchers) or time.monotonic() > due
+        states = {one.share: one.state for one in watchers}
+        # After a restart the last verdict holds until there is a new one.
+        if ready:
+            mark(settings["unhealthy_file"], decisions.is_unhealthy(states, policy))
+            if (words := decisions.summary(states)) != told:
+                print(f"<{5 if words == decisions.ALL_THERE else 4}>{words}", flush=True)
+                told = words
+            publish(f"{TEXTFILES}/ha_web_storage.prom", metrics(states))
+            systemd.ready(words)
+        elif decisions.is_unhealthy(states, policy._replace(storage_counts=False)):
+            mark(settings["unhealthy_file"], True)
+        if not any(one.hangs() for one in watchers):
+            systemd.alive()

@@ -1,0 +1,9 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+- name: Audit the command ha-web
+  lvs.ha_web.ensure:
+    steps: "{{ __node_steps.package + (__node_steps.status if __node_in_cluster | default(false) else []) }}"
+    audit: {}
+  register: __node_audit
+  no_log: true

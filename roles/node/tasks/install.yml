@@ -1,0 +1,7 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+- name: Install the command ha-web
+  lvs.ha_web.ensure:
+    role: "{{ __node_role }}"
+    steps: "{{ __node_steps.package }}"

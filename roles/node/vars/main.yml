@@ -1,0 +1,36 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+__node_steps:
+  package:
+    - file: {path: "{item}", state: directory}
+      each: "{{ ['/usr/lib/ha-web'] + __node_package.folders }}"
+      diff: false
+    - copy: {src: "{item[src]}", dest: "{item[dest]}", mode: "{item[mode]}"}
+      each: "{{ __node_package.files }}"
+      diff: false
+    # The switch. The check leaves the bytecode, with which each process starts sooner and takes less memory.
+    - template:
+        src: ha-web.j2
+        dest: /usr/local/bin/ha-web
+        mode: "0755"
+        validate: >-
+          sh -c 'umask 022; /usr/bin/python3 -m compileall -qf {{ __node_package.folder }} && sync -f /usr/lib' %s
+  status:
+    - file: {path: "{item}", state: directory}
+      each: [/etc/ha-web, /var/lib/ha-web/metrics]
+    - copy: {content: "{{ __node_status.text }}", dest: /etc/ha-web/node.json}
+      diff: false
+    - template: {src: report@.service.j2, dest: /etc/systemd/system/ha-web-report@.service}
+      present: &reports "{{ ha_web_topology.status_port > 0 }}"
+    - template: {src: report.socket.j2, dest: /etc/systemd/system/ha-web-report.socket}
+      restarts: ha-web-report.socket
+      present: *reports
+    - systemd_service: {name: ha-web-report.socket, state: started, enabled: true}
+      present: *reports
+__node_role:
+  name: node
+  owns: [/usr/local/bin/ha-web, /usr/lib/ha-web, /var/lib/ha-web/metrics]
+
+__node_package: "{{ lookup('lvs.ha_web.role', 'node') }}"
+__node_status: "{{ lookup('lvs.ha_web.role', 'node', status=true) }}"
