@@ -6,10 +6,10 @@ SHELL := /bin/bash
 .PHONY: help venv up wordpress proof kills rehearse status shell down engine-up engine-down engine-status \
         readmes docs lint unit page-test sanity ee-test engine-test integration database-test \
         bench bench-ipvs bench-topology bench-faults bench-web bench-balancer bench-php bench-pages bench-backup \
-        bench-visits molecule molecule-all again soak test jobs newcomer release clean-cache
+        bench-visits bench-idle release-check molecule molecule-all again soak test jobs newcomer release clean-cache
 LAB := PYTHONPATH=tests .venv/bin/python -m lab
 # Those tests also look at pages in a browser.
-molecule molecule-all again soak page-test test: export HA_WEB_TESTS := 1
+molecule molecule-all again soak release-check page-test test: export HA_WEB_TESTS := 1
 # A scenario, and at the very end what failed in it.
 FAILED = build/failures/$(SCENARIO)
 # Pure as well, but in a browser, or in promtool.
@@ -138,6 +138,9 @@ bench-pages: venv ## WordPress through the VIP, with and without its cache, besi
 bench-visits: venv ## CPU time of pictures, visits, sessions and uploads on three hosts, beside one plain server (30 minutes)
 	@$(LAB) run .venv/bin/python -m lab.bench.visits $(ARGS)
 
+bench-idle: venv ## CPU time and memory of our services on idle hosts, beside a release: make bench-idle ARGS="--release 0.5.0"
+	@$(LAB) run .venv/bin/python -m lab.bench.idle $(ARGS)
+
 bench-backup: venv ## import, backup, proof and restore beside the bare tools: make bench-backup ARGS="--sizes 1 --no-s3"
 	@PYTHONPATH=tests:.collections .venv/bin/python -m lab.bench.backup $(ARGS)
 
@@ -153,10 +156,13 @@ again: venv ## one test that has failed, its cluster deployed first where it is 
 soak: venv ## repeats, long runs and variants, in parts of about an hour: make soak PART=faults
 	@$(LAB) soak "$(PART)"
 
+release-check: venv ## all scenarios, and the soaks that guard data and promises; PART=list shows what has passed
+	@$(LAB) release-check $(PART)
+
 test: venv ## all that must pass before a merge
 	@echo "unit tests and the engine's life, beside each other; each is shown when it has ended"
 	@$(MAKE) --no-print-directory --jobs=2 --output-sync=target unit engine-test
-	@$(LAB) lanes $(addprefix --without=,database forwarding ipvs pair roles web) $(filter-out unit engine-test docs,$(WITH_ENGINE) $(QUICK))
+	@$(LAB) lanes $(addprefix --without=,database pair roles web) $(filter-out unit engine-test docs,$(WITH_ENGINE) $(QUICK))
 
 jobs: venv ## as JSON, what the workflows run: the checks, all scenarios, all parts of soak
 	@$(LAB) jobs "$(QUICK)" "$(WITH_ENGINE)"

@@ -31,10 +31,6 @@
           - broken: "{{ run_installs == (run_line != '') }}"
             words: Give either a command, as in -e "command='php artisan about'", or -e install=true.
 
-    - name: Leave out the servers that are not named
-      ansible.builtin.meta: end_host
-      when: run_nodes is truthy and inventory_hostname not in run_nodes
-
     - name: Run the command
       ansible.builtin.include_role:
         name: lvs.ha_web.application
@@ -44,5 +40,6 @@
           operation: "{{ run_installs | ternary('install', 'run') }}"
           command: "{{ run_line }}"
           timeout: "{{ lookup('lvs.ha_web.argument', 'command_timeout') or 0 }}"
+          servers: "{{ run_nodes or ha_web_topology.groups.web }}"
           everywhere: "{{ (run_nodes is truthy or lookup('lvs.ha_web.argument', 'servers') == 'all')
             and not run_installs }}"

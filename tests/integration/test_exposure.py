@@ -315,8 +315,7 @@ class TestWithoutOverride(Served):
         assert head("wiki", "/told.php", **forged).getheader("Told") == "X-Other"
 
     def test_regular_search_writes_what_it_finds(self, put: Put, tmp_path: Path) -> None:
-        program = Path(__file__).parents[2] / "roles/exporter/files/htaccess.py"
-        command = ["python3.9", program, FILES / "exposure-search.json", tmp_path / "figures"]
+        command = ["python3", "-m", "ha_web", "htaccess", FILES / "exposure-search.json", tmp_path / "figures"]
 
         def found() -> list[str]:
             subprocess.run(command, check=True)

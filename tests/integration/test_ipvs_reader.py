@@ -12,7 +12,6 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-READER = Path(__file__).resolve().parents[2] / "roles/exporter/files/ipvs.py"
 SERVICE: dict[str, Any] = {
     **{"name": "web", "address": "10.9.1.1", "port": 80, "protocol": "tcp", "family": "ipv4", "fwmark": 0},
     **{"endpoints": [], "forwarding": "dr", "sorry_server": None},
@@ -28,7 +27,9 @@ def test_table(tmp_path: Path, ipvsadm: Callable[..., str]) -> None:
     figures = tmp_path / "ha_web_ipvs.prom"
     configuration = tmp_path / "director.json"
     configuration.write_text(json.dumps({"textfile_ipvs": str(figures), "services": [SERVICE]}), encoding="utf-8")
-    with subprocess.Popen(["python3", str(READER), str(configuration)], env=dict(os.environ)) as reader:
+    with subprocess.Popen(
+        ["python3", "-m", "ha_web", "ipvs-reader", str(configuration)], env=dict(os.environ)
+    ) as reader:
         try:
             end = time.monotonic() + 10
             while not figures.exists() and reader.poll() is None and time.monotonic() < end:

@@ -5,13 +5,11 @@
 from __future__ import annotations
 
 import os
-import runpy
 import uuid
-from pathlib import Path
 
 import pytest
+from ha_web.storage.local_reads import has_missed, protects
 
-PROGRAM = runpy.run_path(str(Path(__file__).parents[2] / "roles/glusterfs/files/local_reads.py"))
 ME, OTHER = "trusted.afr.v-client-0", "trusted.afr.v-client-1"
 TOP = "00000000-0000-0000-0000-000000000001"
 
@@ -37,12 +35,12 @@ def test_only_the_brick_that_is_blamed_has_missed_something(tmp_path, name):
     handle(tmp_path, str(uuid.uuid4()))
     for attribute, counters in ((ME, bytes(12)), (OTHER, bytes(11) + b"\1")):
         os.setxattr(tmp_path / name, attribute, counters, follow_symlinks=False)
-    assert [PROGRAM["has_missed"](str(tmp_path), one) for one in (ME, OTHER)] == [False, True]
+    assert [has_missed(str(tmp_path), one) for one in (ME, OTHER)] == [False, True]
 
 
 def test_host_without_its_disk_vouches_for_nobody(tmp_path):
     with pytest.raises(FileNotFoundError):
-        PROGRAM["has_missed"](str(tmp_path), ME)
+        has_missed(str(tmp_path), ME)
 
 
 def test_what_protects_pictures(tmp_path):
@@ -61,11 +59,11 @@ def test_what_protects_pictures(tmp_path):
         "#" * 20000,
     ]
     file = tmp_path / ".htaccess"
-    assert not PROGRAM["protects"](str(file))
+    assert not protects(str(file))
     for text in harmless + protecting:
         file.write_text(text)
-        assert PROGRAM["protects"](str(file)) == (text in protecting), text
+        assert protects(str(file)) == (text in protecting), text
     for make in (os.mkfifo, lambda path: os.symlink("/dev/zero", path), os.mkdir):
         file.unlink()
         make(file)
-        assert PROGRAM["protects"](str(file))
+        assert protects(str(file))

@@ -25,7 +25,6 @@ from web_daemons import FILES, daemon, make_certificate, php_fpm, web_servers
 
 SHARE, HOMES = Path("/srv/traffic"), Path("/srv/applications")
 LINK = Path(local_copy(str(SHARE)))
-PROGRAMS = Path(__file__).parents[2] / "roles/nginx/files"
 SETTINGS = json.loads((FILES / "traffic-programs.json").read_text())
 LOCK = SETTINGS["cache_lock"][0]
 FRIEND, STRANGER = "127.0.0.2", "127.0.0.3"
@@ -68,12 +67,12 @@ def servers():
     sockets, arguments = SETTINGS["queue"].values()
     listening = " ".join(f"--listen={one}" for one in sockets)
     # As systemd, which starts it again when it has ended.
-    again = f"while true; do python3 {PROGRAMS}/request_queue.py {' '.join(map(str, arguments))}; done"
+    again = f"while true; do python3 -m ha_web queue {' '.join(map(str, arguments))}; done"
     with (
         php_fpm(file="traffic-php-fpm.conf"),
         web_servers("traffic"),
         daemon(f"exec systemd-socket-activate {listening} sh -c '{again}'", sockets[-1]),
-        daemon(f"umask 0; exec python3 {PROGRAMS}/cache_lock.py {' '.join(SETTINGS['cache_lock'])}", LOCK),
+        daemon(f"umask 0; exec python3 -m ha_web cache-lock {' '.join(SETTINGS['cache_lock'])}", LOCK),
     ):
         for one in sockets:
             shutil.chown(one, "ha-web-nginx")

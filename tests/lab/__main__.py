@@ -13,7 +13,7 @@ from collections.abc import Callable, Sequence
 from . import playbook, preflight, report
 from .bench import ipvs as bench
 from .bench import topology as bench_topology
-from .commands import again, clusters, database, integration, lanes, soak, status, up, wordpress
+from .commands import again, clusters, database, integration, lanes, release_check, soak, status, up, wordpress
 from .commands.proof import kills, proof
 from .engine import embedded, engine
 from .settings import BUILD
@@ -114,10 +114,14 @@ def _soak(arguments: Arguments) -> None:
     sys.exit(soak.run(*arguments))
 
 
+def _release_check(arguments: Arguments) -> None:
+    sys.exit(release_check.run(*arguments))
+
+
 def _jobs(arguments: Arguments) -> None:
     quick, with_engine = (one.split() for one in arguments)
     scenarios = [f"molecule SCENARIO={name}" for name in lanes.scenarios()]
-    parts = [f"soak PART={name}" for name in soak.parts()]
+    parts = [f"soak PART={name}" for name in soak.everything()]
     report.say(json.dumps({"quick": quick, "lab": [*with_engine, *scenarios], "soaks": parts}))
 
 
@@ -146,6 +150,7 @@ _COMMANDS: dict[str, tuple[str, Callable[[Arguments], None]]] = {
     "again": ("run one test, named as pytest does [SCENARIO]", _again),
     "lanes": ("run make's TARGETs... and the scenarios [--without=NAME], in two lanes where there is room", _lanes),
     "soak": ("run a PART of what is too long for every run of the tests", _soak),
+    "release-check": ("run what a release must pass, or one PART of it; list shows the record", _release_check),
     "jobs": ("make's QUICK and WITH_ENGINE targets, the scenarios and the soaks, as JSON", _jobs),
     "bench-ipvs": ("large IPVS tables, beside ipvsadm and pyroute2, measured", _bench_ipvs),
     "bench-topology": ("large topologies, from the inventory to keepalived's table, measured", _bench_topology),

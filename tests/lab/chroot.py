@@ -48,7 +48,7 @@ def run(release: str, command: Sequence[str], output: IO[bytes] | None = None) -
     packages = (pythons.packages(release), Path(sysconfig.get_path("purelib")).resolve())
     environment = {
         "PATH": "/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
-        "PYTHONPATH": ":".join(map(str, (REPO / "tests", REPO / ".collections", *packages))),
+        "PYTHONPATH": ":".join(map(str, (REPO / "tests", REPO / ".collections", REPO / "roles/node/files", *packages))),
         "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1",
         "LC_ALL": "C.UTF-8",
         "HOME": "/root",

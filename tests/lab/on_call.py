@@ -159,9 +159,9 @@ def deploy() -> Desk:
     return made
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture(scope="session")
 def deployed() -> Iterator[Desk]:
-    """One cluster for all tests of a file."""
+    """One cluster for all tests of a run."""
     made = deploy()
     yield made
     playbook.output(made.cluster.engine, made.inventory, SHARED / "destroy.yml")

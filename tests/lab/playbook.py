@@ -83,7 +83,7 @@ def refused(engine: Engine, inventory: Path, playbook: Path | str, *arguments: s
 
 @contextmanager
 def under_way(
-    engine: Engine, inventory: Path, playbook: Path | str, *arguments: str
+    engine: Engine, inventory: Path, playbook: Path | str, *arguments: str, **settings: str
 ) -> Iterator[subprocess.Popen[str]]:
     """Run a playbook beside the ``with`` block; what is left of it in the end is killed.
 
@@ -91,7 +91,7 @@ def under_way(
     """
     with subprocess.Popen(
         _command(inventory, playbook, arguments),
-        env={**environment(engine), "ANSIBLE_NOCOLOR": "1"},
+        env={**environment(engine), "ANSIBLE_NOCOLOR": "1", **settings},
         cwd=REPO,
         stdin=subprocess.DEVNULL,
         stdout=subprocess.DEVNULL,
@@ -103,6 +103,19 @@ def under_way(
         finally:
             with suppress(ProcessLookupError):
                 os.killpg(process.pid, signal.SIGKILL)
+
+
+@contextmanager
+def held(
+    task: str, engine: Engine, inventory: Path, playbook: Path | str, *arguments: str
+) -> Iterator[subprocess.Popen[str]]:
+    """Run a playbook until it stands still before a task. It is killed after the block, unless it has ended."""
+    settings = {"ANSIBLE_CALLBACK_PLUGINS": str(REPO / "tests/lab/callback"), "LAB_HOLD_AT": task}
+    with under_way(engine, inventory, playbook, *arguments, **settings) as process:
+        stopped = os.waitid(os.P_PID, process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
+        if not stopped or stopped.si_code != os.CLD_STOPPED:
+            raise LabError(f"{playbook} has not come to {task!r}")
+        yield process
 
 
 def output(engine: Engine, inventory: Path, playbook: Path | str, *arguments: str, **settings: str) -> str:

@@ -11,6 +11,8 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import TypeVar
 
+from .settings import WAIT_FACTOR
+
 T = TypeVar("T")
 
 
@@ -62,14 +64,14 @@ def wait_for(what: str, condition: Callable[[], T | None], seconds: float, every
     Raises:
         LabError: not within ``seconds``; names ``what`` was waited for.
     """
-    deadline = time.monotonic() + seconds
+    deadline = time.monotonic() + seconds * WAIT_FACTOR
     while True:
         asked = time.monotonic()
         value = condition()
         if value:
             return value
         if time.monotonic() >= deadline:
-            raise LabError(f"waited {seconds:g} s in vain for {what}")
+            raise LabError(f"waited {seconds * WAIT_FACTOR:g} s in vain for {what}")
         time.sleep(max(every, min(1.0, 4 * (time.monotonic() - asked))))
 
 

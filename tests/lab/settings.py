@@ -28,6 +28,11 @@ MIRROR = os.environ.get("HA_WEB_MIRROR", "")
 ONLY_UP = bool(os.environ.get("HA_WEB_ONLY_UP"))
 # Of `make soak`: as many requests as show what is rare.
 SOAK = bool(os.environ.get("HA_WEB_SOAK"))
+# Whether times are held against the product's bounds. Elsewhere tests assert what happens, with limits that a busy
+# machine meets: so many seconds beyond a bound, and so many times as long a wait.
+EXACT = (SOAK or ONLY_UP) and not os.environ.get("HA_WEB_BUSY")
+SLACK_S, WAIT_FACTOR = (0, 1) if EXACT else (3, 3)
+
 # The nodes' Debian releases: those with even numbers run the second one, unless one release is wanted for all.
 RELEASES = tuple(os.environ.get("HA_WEB_RELEASE", "bookworm" if ONLY_UP else "bookworm trixie").split())
 # What images hold: only a minimal installation, or what the roles install as well.

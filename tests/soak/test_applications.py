@@ -90,6 +90,7 @@ def commit(version: str) -> None:
     subprocess.run(["sh", "-ec", script], cwd=FOLDER / "shop", check=True)
 
 
+@pytest.mark.step
 def test_wordpress_from_nothing(desk: Desk) -> None:
     cluster, url = desk.cluster, f"http://{NET}100"
 
@@ -117,6 +118,7 @@ def blog() -> dict[str, object]:
     return {**declared, "source": str(FOLDER / declared["source"])}
 
 
+@pytest.mark.step
 def test_a_second_one_from_git_with_sessions(desk: Desk) -> None:
     (FOLDER / "shop/public/up").mkdir(parents=True)
     for name, text in {"index.php": INDEX, "cached.php": CACHED, "up/a.txt": "first", "up/a.php": "<?php"}.items():
@@ -141,6 +143,7 @@ def test_a_second_one_from_git_with_sessions(desk: Desk) -> None:
     assert not re.search("changed=[1-9]", desk.run("site", "--tags=application"))
 
 
+@pytest.mark.step
 def test_no_page_is_of_two_releases(desk: Desk) -> None:
     commit("2 +")
     assert "On web1, web2: it answers / with status 500" in desk.refused("deploy", ONLY_SHOP)
@@ -157,6 +160,7 @@ def test_no_page_is_of_two_releases(desk: Desk) -> None:
 
 
 @pytest.mark.parametrize(("dying", "words"), [("web1", "no server was switched"), ("web2", "NOT DONE: web2.")])
+@pytest.mark.step
 def test_server_dies_during_the_command(desk: Desk, dying: str, words: str) -> None:
     """web1 runs it."""
     cluster, var = desk.cluster, "/srv/applications/shop/local/var"
@@ -176,6 +180,7 @@ def test_server_dies_during_the_command(desk: Desk, dying: str, words: str) -> N
     assert held.result() == ("222 1" if dying == "web1" else "333 1")
 
 
+@pytest.mark.step
 def test_monitor_and_audit_know_who_has_missed_a_release(desk: Desk) -> None:
     def releases(number: int) -> None:
         desk.monitor.wait_until(
@@ -196,6 +201,7 @@ def test_monitor_and_audit_know_who_has_missed_a_release(desk: Desk) -> None:
 
 
 @pytest.mark.parametrize(("version", "strategy", "drained"), [("4", "linear", False), ("5", "lab", True)])
+@pytest.mark.step
 def test_server_that_returns_gets_the_release(desk: Desk, version: str, strategy: str, drained: bool) -> None:
     cluster, var = desk.cluster, "/srv/applications/shop/local/var"
     if drained:
@@ -226,6 +232,7 @@ def refused_without_a_change(desk: Desk, *arguments: str) -> str:
     return said
 
 
+@pytest.mark.step
 def test_deploy_warns_of_an_open_folder(desk: Desk) -> None:
     desk.run("restore", "--extra-vars=node=web2")
     (FOLDER / "shop/public/private").mkdir()

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""WordPress on three hosts is backed up, damaged, and lost with all its hosts. Each test builds on the one before."""
+"""WordPress on three hosts is backed up, damaged, and lost with all its hosts."""
 
 from __future__ import annotations
 
@@ -101,6 +101,7 @@ def site() -> Iterator[Site]:
         yield made
 
 
+@pytest.mark.step
 def test_deployment_creates_the_repository(site: Site) -> None:
     said = site.run()
     assert "is a new, empty repository" in said
@@ -160,6 +161,7 @@ def test_absent_repository_is_not_made_anew(site: Site) -> None:
     site.cluster.run("client", "umount /vault")
 
 
+@pytest.mark.step
 def test_full_repository(site: Site) -> None:
     site.cluster.run("client", "! dd if=/dev/zero of=/vault/rest bs=1M 2>/dev/null && truncate --size=-1M /vault/rest")
     site.cluster.run("host1", f"runuser -u www-data -- sh -c 'head -c 3M /dev/urandom > {UPLOADS}/large'")
@@ -170,6 +172,7 @@ def test_full_repository(site: Site) -> None:
     site.cluster.run("client", "rm /vault/rest")
 
 
+@pytest.mark.step
 def test_backup_by_hand_clears_the_monitor(site: Site) -> None:
     site.cluster.run("host3", "systemctl start ha-web-backup-refresh")
     site.saved = site.checksums()
@@ -197,13 +200,14 @@ def test_brick_is_read_only_while_it_is_healed(site: Site) -> None:
     wait_for("healing", lambda: "through its mount" not in run("host2", "ha-web-backup backup"), 300, every=5)
 
 
+@pytest.mark.step
 def test_database_comes_back(site: Site) -> None:
     site.sql("DROP TABLE blog.wp_users")
-    assert "has 12 tables. Nothing was restored" in site.refused("backups", restore_database="blog")
-    site.run("backups", restore_database="blog", restore_into="aside")
+    assert "has 12 tables. Nothing was restored" in site.refused("backup_restore", restore_database="blog")
+    site.run("backup_restore", restore_database="blog", restore_into="aside")
     assert site.checksums(database="aside") == site.saved
     assert "What is overwritten is in the backup" in site.run(
-        "backups", restore_database="blog", restore_overwrite=True
+        "backup_restore", restore_database="blog", restore_overwrite=True
     )
     assert site.checksums("host2") == site.saved
     site.editor_returns()
@@ -213,7 +217,7 @@ def test_folders_come_back(site: Site) -> None:
     files = site.files()
     site.cluster.run("host2", f"rm -r {UPLOADS}/2*; runuser -u www-data -- rm {SCANS}/private")
     link = "/srv/applications/blog/current/wp-content/uploads"
-    said = site.run("backups", restore_folder=link)
+    said = site.run("backup_restore", restore_folder=link)
     assert f"{POSTS} files restored" in said
     assert site.files("host3") == files
     site.run("backups", restore_folder="scans", restore_from=re.findall(r"From the backup (\w+)", said)[0])
@@ -250,7 +254,7 @@ def test_whole_site_comes_back_on_bare_hosts(site: Site) -> None:
     site.cluster = cluster = Cluster(cluster.inventory)
 
     began = time.monotonic()
-    said = site.run("backups", restore_site=True)
+    said = site.run("backup_restore", restore_site=True)
     print(f"The whole site was restored onto bare hosts in {time.monotonic() - began:.0f} s.")
     print(said[said.rindex("RESTORED") :])
     for host in HOSTS:

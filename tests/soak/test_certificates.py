@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Certificates by ACME on three hosts that balance and serve, from Debian's pebble. Each test goes on from the last."""
+"""Certificates by ACME on three hosts that balance and serve, from Debian's pebble."""
 
 from __future__ import annotations
 
@@ -88,6 +88,7 @@ def test_nothing_is_ordered_without_the_terms_or_in_check_mode(site: Site) -> No
     assert site.short.orders() == 0
 
 
+@pytest.mark.step
 def test_first_run_ends_with_one_certificate_on_all_servers(site: Site) -> None:
     assert f"ok: {WWW} is valid until" in site.run()
     served_by_all(site.cluster, WWW, THREE)
@@ -124,6 +125,7 @@ def test_five_renewals_under_visitors_with_a_host_off_for_two(site: Site) -> Non
     assert f"{WWW}: stored the certificate of" in cluster.run("host2", "journalctl -u ha-web-acme -u ha-web-acme-boot")
 
 
+@pytest.mark.step
 def test_another_ca_more_names_and_a_name_that_fails(site: Site) -> None:
     """The shop changes from its own certificate to ACME, and a wildcard is added."""
     site.long.point(ASTRAY, site.cluster.address("host1").rpartition(".")[0] + ".50")
@@ -159,6 +161,7 @@ def test_monitor_alert_mail_and_audit_tell_of_the_name_that_fails(site: Site) ->
     assert re.search(f"{ASTRAY}:? has no certificate", site.refused("audit"))
 
 
+@pytest.mark.step
 def test_servers_get_the_certificate_by_themselves_once_the_name_is_right(site: Site) -> None:
     site.long.point(ASTRAY, "")
     site.is_well()
@@ -166,6 +169,7 @@ def test_servers_get_the_certificate_by_themselves_once_the_name_is_right(site: 
     assert site.plain(ASTRAY).endswith(f" 301 https://{ASTRAY}/")
 
 
+@pytest.mark.step
 def test_ca_that_is_down_takes_no_site_down_and_keeps_no_new_server_out(site: Site) -> None:
     """New keys make all certificates due. A name is removed in the same run."""
     site.move("web", "host4")

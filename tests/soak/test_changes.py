@@ -9,7 +9,6 @@ import os
 import shutil
 import subprocess
 import time
-from collections.abc import Iterator
 from functools import partial
 from pathlib import Path
 from random import Random
@@ -17,7 +16,6 @@ from typing import Any
 
 import pytest
 from lab import playbook
-from lab.bench import site as bench_site
 from lab.cluster import Cluster
 from lab.faults.scene import TOLERANCE_S
 from lab.measure.load import Load
@@ -118,11 +116,8 @@ class Site:
 
 
 @pytest.fixture(scope="module")
-def cluster() -> Iterator[Cluster]:
-    made = Cluster(HERE / "inventory")
-    bench_site.anew(made, print)
-    yield made
-    playbook.output(made.engine, made.inventory, REPO / "molecule/shared/destroy.yml")
+def cluster(small_cluster: Cluster) -> Cluster:
+    return small_cluster
 
 
 @pytest.fixture(scope="module")

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Two clusters of one inventory, one of them without a web server. The tests build on each other."""
+"""Two clusters of one inventory, one of them without a web server."""
 
 from __future__ import annotations
 
@@ -48,6 +48,7 @@ def web_servers(cluster):
     return sorted({line.split()[-1] for line in said.splitlines()})
 
 
+@pytest.mark.step
 def test_one_run_deploys_both(shop):
     said = run(shop, "site")
     assert len(set(re.findall(r"password +([A-Za-z0-9]{24})", said))) == 2

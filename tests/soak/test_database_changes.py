@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""The life of a database, from one host to three and on, while clients write. Each test builds on the one before."""
+"""The life of a database, from one host to three and on, while clients write."""
 
 from __future__ import annotations
 
@@ -56,6 +56,7 @@ def test_server_with_data_of_its_own_is_left_alone(site: Site) -> None:
     site.cluster.run("db2", "rmdir /var/lib/mysql/crm")
 
 
+@pytest.mark.step
 def test_one_host_for_a_start(site: Site) -> None:
     site.move("spare", "db2", "db3")
     site.run("site", "--check", "--diff")
@@ -66,6 +67,7 @@ def test_one_host_for_a_start(site: Site) -> None:
     assert not [one for one in (password, "PRIVATE KEY", "of the lab's rows") if one in said]
 
 
+@pytest.mark.step
 def test_it_grows_to_three_and_all_traffic_is_encrypted(site: Site) -> None:
     site.database.sql(
         "db1", "CREATE TABLE lab.marked (id SERIAL, a TEXT); INSERT INTO lab.marked (a) VALUES ('IN-CLEAR')"
@@ -143,6 +145,7 @@ def test_wrong_settings_reach_no_serving_member(site: Site) -> None:
     assert len(started(site).items() - before.items()) == 1
 
 
+@pytest.mark.step
 def test_import(site: Site, tmp_path: Path) -> None:
     site.variables["ha_web_databases"].append("old")
     site.variables["ha_web_database_users"].append(
@@ -203,6 +206,7 @@ def test_rolling_update(site: Site, tmp_path: Path) -> None:
     assert len(writers(writes.acknowledged())) == 2
 
 
+@pytest.mark.step
 def test_dead_host_is_replaced(site: Site) -> None:
     with site.writing(RESUMES_S):
         site.cluster.unplug("db3")
@@ -258,6 +262,7 @@ def test_recovery_takes_the_furthest(site: Site) -> None:
     assert database.sql("db1", "SELECT COUNT(*) FROM old.posts") == [["3"]]
 
 
+@pytest.mark.step
 def test_two_members_and_an_arbitrator(site: Site) -> None:
     site.run("database_switchover", writer="db5")
     with site.writing(RESUMES_S):
@@ -276,6 +281,7 @@ def test_two_members_and_an_arbitrator(site: Site) -> None:
         print(name, inject(site.database, name))
 
 
+@pytest.mark.step
 def test_uninstall_keeps_the_data(site: Site) -> None:
     before = site.visits()
     site.run("uninstall", uninstall_confirm=True)
@@ -298,6 +304,7 @@ def test_arbitrator_moves_and_a_renamed_application_keeps_its_database(site: Sit
     assert not site.cluster.run("lvs1", "ls -d /etc/ha-web-garbd 2>/dev/null; pgrep -x garbd; true")
 
 
+@pytest.mark.step
 def test_database_is_given_up_and_its_data_stays(site: Site) -> None:
     members, vip = site.database.members, site.database.vip
     for name in ("applications", "databases", "database_users", "database_arbitrator", "database_vip"):

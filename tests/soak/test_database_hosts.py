@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Three bare hosts that are directors, web servers and members of the database. Each test builds on the one before."""
+"""Three bare hosts that are directors, web servers and members of the database."""
 
 from __future__ import annotations
 
@@ -38,6 +38,7 @@ def site() -> Iterator[Site]:
         yield made
 
 
+@pytest.mark.step
 def test_deployment(site: Site) -> None:
     site.run("site", "--check", "--diff")
     site.run()
@@ -93,6 +94,7 @@ def test_packages_are_upgraded(site: Site, tmp_path: Path) -> None:
     assert len(writers(writes.acknowledged())) == 2
 
 
+@pytest.mark.step
 def test_five_members_survive_the_loss_of_two(site: Site) -> None:
     with site.writing(RESUMES_S):
         site.move("database", "db4", "db5")

@@ -8,9 +8,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
-from lab.on_call import Desk, deployed, desk
-
-__all__ = ["deployed", "desk"]
+from lab.on_call import Desk
 
 ALL = "/var /tmp /root /etc"
 # What runs writes to the disk from its next start on.

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Each kind of application on three web servers: installed, used, released and changed. Tests build on each other."""
+"""Each kind of application on three web servers: installed, used, released and changed."""
 
 from __future__ import annotations
 
@@ -89,6 +89,7 @@ def is_unchanged(said: str) -> bool:
     return not re.search("changed=[1-9]", said)
 
 
+@pytest.mark.step
 def test_one_run_installs_all(site: EditedSite) -> None:
     site.run("site", "--check")
     said = site.run("site", "--diff", "-vvv")
@@ -106,6 +107,7 @@ def test_second_run_and_audit_find_nothing(site: EditedSite) -> None:
 
 
 @each_kind
+@pytest.mark.step
 def test_all_servers_agree_on_login_save_and_upload(site: EditedSite, kind: str) -> None:
     assert not stranger(site, kind).is_known_everywhere()
     one = author(site, kind)
@@ -235,6 +237,7 @@ def test_own_user_and_cache_keys_are_added_changed_and_removed(site: EditedSite,
             assert cache_states(blog, page, option, value.format(other)) == {"MISS" if other == name else "HIT"}
 
 
+@pytest.mark.step
 def test_tls_is_one_line(site: EditedSite) -> None:
     pair = {"certificate": str(SOURCES / "a.crt"), "key": str(SOURCES / "a.key")}
     command = "openssl req -x509 -newkey rsa:2048 -nodes -days 90 -subj /CN=a -out a.crt -keyout a.key -addext"
@@ -270,6 +273,7 @@ def test_wordpress_is_healthy_and_tells_what_a_rollback_leaves(site: EditedSite)
     site.run("deploy", application="wordpress")
 
 
+@pytest.mark.step
 def test_passwords_and_addresses(site: EditedSite) -> None:
     client, login = site.cluster.run("client", "hostname -i").strip(), ("--user", f"guest:{PASSWORD}")
     declared(site, "laravel")["access"] = [{"path": "/admin", "users": {"guest": PASSWORD}}]
@@ -323,6 +327,7 @@ def written_by_php(site: EditedSite) -> set[str]:
 
 
 @pytest.mark.parametrize(("name", "other", "number"), [("old", "new", 1), ("new", "old", 70)])
+@pytest.mark.step
 def test_keys_are_added_and_changed(site: EditedSite, name: str, other: str, number: int) -> None:
     declared(site, "symfony").update(further_keys(name, number))
     site.run("site", WEB_TIER)
@@ -338,6 +343,7 @@ def test_keys_are_added_and_changed(site: EditedSite, name: str, other: str, num
     assert written_by_php(site) == {f"var/{name}/a", f"config/{name}.txt", "config/motto.txt"}
 
 
+@pytest.mark.step
 def test_settings_change_and_keys_go(site: EditedSite) -> None:
     for key in further_keys("", 0):
         del declared(site, "symfony")[key]

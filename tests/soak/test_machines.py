@@ -190,6 +190,7 @@ def connects(machines: Machines, name: str, address: str, port: int, *, unit: st
     return said == "connected"
 
 
+@pytest.mark.step
 def test_boot_brings_all_up(machines: Machines, notes: list[str]) -> None:
     assert_own_kernel(machines, MONITOR)
     with timed("until all is whole"):
@@ -242,6 +243,7 @@ def test_a_reboot_costs_no_request(machines: Machines, notes: list[str]) -> None
     assert_nothing_denied(machines, MONITOR)
 
 
+@pytest.mark.step
 def test_the_other_release_boots_its_kernel(machines: Machines, notes: list[str]) -> None:
     with timed("change of kernels"):
         for name in (MONITOR, HOLDER):

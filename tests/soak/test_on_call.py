@@ -13,10 +13,8 @@ from pathlib import Path
 import pytest
 from lab import playbook
 from lab.measure.monitor import OPERATOR
-from lab.on_call import SHOP, Desk, deployed, desk
+from lab.on_call import SHOP, Desk
 from lab.report import wait_for
-
-__all__ = ["deployed", "desk"]
 
 KEEPALIVED = "/etc/keepalived/keepalived.conf"
 # The same versions again, with all that their scripts do at an upgrade.

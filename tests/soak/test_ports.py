@@ -5,28 +5,23 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor, wait
 from pathlib import Path
 from typing import Any
 
 import pytest
 from lab import playbook
-from lab.bench.site import anew
 from lab.cluster import Cluster
 from lab.measure.load import Load
-from lab.on_call import SHARED, certificate
+from lab.on_call import certificate
 
 NAT = {"ha_web_nat_gateway": "10.90.3.254"}
 
 
 @pytest.fixture(scope="module")
-def cluster() -> Iterator[Cluster]:
-    made = Cluster(Path(__file__).with_name("changes") / "inventory")
-    anew(made, print)
-    playbook.output(made.engine, made.inventory, "lvs.ha_web.site")
-    yield made
-    playbook.output(made.engine, made.inventory, SHARED / "destroy.yml")
+def cluster(small_cluster: Cluster) -> Cluster:
+    playbook.output(small_cluster.engine, small_cluster.inventory, "lvs.ha_web.site")
+    return small_cluster
 
 
 def change(cluster: Cluster, *services: dict[str, Any], **variables: Any) -> None:

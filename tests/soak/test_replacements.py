@@ -10,10 +10,8 @@ from pathlib import Path
 from ansible.parsing.vault import VaultLib, VaultSecret
 from lab import playbook
 from lab.measure.monitor import OPERATOR, Monitor
-from lab.on_call import SHARED, Desk, deployed, desk
+from lab.on_call import SHARED, Desk
 from lab.report import wait_for
-
-__all__ = ["deployed", "desk"]
 
 # Three files of /etc are Docker's.
 BACK_UP = "tar -C / -cf /backup.tar --exclude=etc/hosts --exclude=etc/hostname --exclude=etc/resolv.conf"
@@ -45,7 +43,7 @@ def test_hosts_come_back_from_a_backup(desk: Desk) -> None:
     """Since it was made, nginx was changed and a server was drained: the one that comes back."""
     cluster, nodes = desk.cluster, ("lvs2", "web3")
     for node in nodes:
-        cluster.run(node, f"{BACK_UP} etc usr/local var/lib/ha-web var/www")
+        cluster.run(node, f"{BACK_UP} etc usr/local usr/lib/ha-web var/lib/ha-web var/www")
     size = desk.change()
     desk.run("site", "--tags=nginx")
     desk.run("drain", "-e", "node=web3")

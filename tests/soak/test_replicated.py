@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""The life of replicated storage on hosts of its own, of both Debian releases. Each test builds on the one before."""
+"""The life of replicated storage on hosts of its own, of both Debian releases."""
 
 from __future__ import annotations
 
@@ -68,12 +68,14 @@ def changes_nothing(site: EditedSite, *arguments: str) -> str:
     return said
 
 
+@pytest.mark.step
 def test_storage_host_has_no_stand_in(site: EditedSite) -> None:
     assert "store1 has no stand-in as storage of shared." in site.run()
     site.cluster.run("web1", f"runuser -u www-data -- sh -c 'echo 1 >{SHARE}/upload-1'")
     assert "Its loss would be an outage" in site.refused("rehearse_failover", rehearse_node="store1")
 
 
+@pytest.mark.step
 def test_site_moves_from_nfs(site: EditedSite) -> None:
     site.move(GROUP, "store2", "store3")
     site.groups[GROUP]["hosts"]["store1"] = None
@@ -116,6 +118,7 @@ def test_strangers_neither_mount_nor_list(site: EditedSite) -> None:
     wait_for("the packet filter", lambda: "ha_web_glusterfs" in cluster.run("store1", "nft list tables"), 30)
 
 
+@pytest.mark.step
 def test_shares_and_settings_change(site: EditedSite) -> None:
     """Among hosts of both releases, which must still accept each other after a restart."""
     media = {"name": "media.v2", "mode": "0755", "clients": ["web1"]}
@@ -164,6 +167,7 @@ def test_self_heal_daemon_that_has_crashed_starts_again(site: EditedSite) -> Non
     has_three_equal_copies(site)
 
 
+@pytest.mark.step
 def test_site_runs_while_a_host_is_down_and_changes_no_volume(site: EditedSite) -> None:
     with unnoticed(site):
         power_loss(site, "store1")
@@ -173,6 +177,7 @@ def test_site_runs_while_a_host_is_down_and_changes_no_volume(site: EditedSite) 
     assert "is offline" in site.refused("rolling_update", "--limit=store2", tier=GROUP)
 
 
+@pytest.mark.step
 def test_dead_host_is_replaced_by_one_of_the_newer_release(site: EditedSite) -> None:
     site.move("spare", "store1")
     site.move(GROUP, "store4")
@@ -184,6 +189,7 @@ def test_dead_host_is_replaced_by_one_of_the_newer_release(site: EditedSite) -> 
     assert "No finding." in site.run("audit")
 
 
+@pytest.mark.step
 def test_former_host_returns_only_without_its_old_copy(site: EditedSite) -> None:
     """It is of the older release, and takes the place of a host that lives."""
     site.cluster.power_on("store1")
@@ -209,6 +215,7 @@ def test_host_is_installed_anew(site: EditedSite) -> None:
     has_three_equal_copies(site)
 
 
+@pytest.mark.step
 def test_bricks_move_to_another_disk_one_host_at_a_time(site: EditedSite, tmp_path: Path) -> None:
     site.variables["glusterfs_root"] = "/srv/disk"
     assert "have no copy of" in changes_nothing(site, NFS)
@@ -252,6 +259,7 @@ def test_any_host_is_rehearsed(site: EditedSite) -> None:
         assert "of tolerance: held" in said
 
 
+@pytest.mark.step
 def test_monitor_tells_when_the_next_loss_is_one_too_many(site: EditedSite) -> None:
     site.variables["ha_web_monitor"] = True
     site.variables["monitor_users"] = [{"name": OPERATOR[0], "role": "operator", "password": OPERATOR[1]}]
@@ -308,6 +316,7 @@ open(f"{brick}/.glusterfs/indices/xattrop/{uuid.UUID(bytes=os.getxattr(f'{brick}
     assert cluster.run("web2", f"cat '{SHARE}/{name}'") == "good\n"
 
 
+@pytest.mark.step
 def test_uninstall_keeps_the_bricks_and_the_next_deployment_serves_them(site: EditedSite) -> None:
     assert "needs two of its hosts" in site.refused("uninstall", "--limit=store1:store2", uninstall_confirm=True)
     site.run("uninstall", uninstall_confirm=True)
@@ -321,6 +330,7 @@ def test_uninstall_keeps_the_bricks_and_the_next_deployment_serves_them(site: Ed
     assert site.cluster.run("web2", "cat /srv/ha-web/media.v2/file") == "kept\n"
 
 
+@pytest.mark.step
 def test_files_are_got_out_of_the_last_copy(site: EditedSite) -> None:
     """By the steps of docs/storage.md."""
     cluster = site.cluster

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""The life of a virtual router with hosts of its own, beside a serving site. Each test builds on the one before."""
+"""The life of a virtual router with hosts of its own, beside a serving site."""
 
 from __future__ import annotations
 
@@ -84,6 +84,7 @@ def test_check_mode_shows_a_new_router_and_changes_nothing(cluster: Cluster) -> 
     assert cluster.run("cache2", f"cat {CONF}") == HANDMADE
 
 
+@pytest.mark.step
 def test_router_is_added(cluster: Cluster) -> None:
     with ends_on(cluster, "cache1"):
         run(cluster, "lvs.ha_web.site", ROUTER)
@@ -103,6 +104,7 @@ def test_rolling_update_restarts_its_hosts(cluster: Cluster) -> None:
     assert all(old != new for old, new in zip(before, processes()))
 
 
+@pytest.mark.step
 def test_role_alone_renames_it_and_changes_its_vrid(cluster: Cluster, tmp_path: Path) -> None:
     book = tmp_path / "own.yml"
     book.write_text("- {hosts: cache, roles: [lvs.ha_web.keepalived]}\n")
@@ -112,6 +114,7 @@ def test_role_alone_renames_it_and_changes_its_vrid(cluster: Cluster, tmp_path: 
         assert "vrrp_instance sessions" in cluster.run(node, f"cat {CONF}")
 
 
+@pytest.mark.step
 def test_director_replaces_a_host_whose_own_keepalived_is_restored(cluster: Cluster, retired: str) -> None:
     with ends_on(cluster, "lvs1"):
         run(cluster, "lvs.ha_web.site", WITH_DIRECTOR, retired)

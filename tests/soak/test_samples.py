@@ -7,15 +7,10 @@ from __future__ import annotations
 import json
 import re
 import shlex
-from collections.abc import Iterator
-from pathlib import Path
 
 import pytest
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._adopt.inventory import adopt
-from lab import playbook
-from lab.bench import site as bench_site
 from lab.cluster import Cluster
-from lab.settings import REPO
 from unit.support.adopted import ADDRESSES, topology
 from unit.support.keepalived_conf import render
 
@@ -43,11 +38,8 @@ ENDLESS = "SMTP_CHECK"
 
 
 @pytest.fixture(scope="module")
-def cluster() -> Iterator[Cluster]:
-    made = Cluster(Path(__file__).with_name("changes") / "inventory")
-    bench_site.anew(made, print)
-    yield made
-    playbook.output(made.engine, made.inventory, REPO / "molecule/shared/destroy.yml")
+def cluster(small_cluster: Cluster) -> Cluster:
+    return small_cluster
 
 
 def table(cluster: Cluster, text: str) -> list[str]:

@@ -1,9 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""The applications of scenario web move from the storage host to a filer, on to GlusterFS, and back.
-
-The tests build on each other.
-"""
+"""The applications of scenario web move from the storage host to a filer, on to GlusterFS, and back."""
 
 from __future__ import annotations
 
@@ -149,6 +146,7 @@ def test_move_is_given_up_for_a_program_that_keeps_writing(desk):
     on_web(desk, f"runuser -u www-data -- touch {SHARE}/open")
 
 
+@pytest.mark.step
 def test_move_to_a_filer(desk):
     move(desk, *ON_FILER, ["nfs4", "nfs"])
     assert desk.cluster.run("store1", "exportfs -s") == ""
@@ -165,11 +163,13 @@ def test_locks_of_version_3_hold_and_its_server_can_call_back(desk):
             )
 
 
+@pytest.mark.step
 def test_move_to_glusterfs(desk):
     move(desk, *ON_GLUSTER, ["fuse.glusterfs"] * 2)
     nothing_is_left_to_do(desk)
 
 
+@pytest.mark.step
 def test_site_says_what_to_set_so_that_no_update_under_a_lock_is_lost(desk):
     remedies = re.findall(r"gluster volume set web \S+ off", " ".join(desk.run("site", NFS).split()))
     assert len(set(remedies)) == 3
@@ -241,6 +241,7 @@ def test_web_server_boots_without_glusterfs(desk):
     wait_until_healed(desk)
 
 
+@pytest.mark.step
 def test_move_back_once_the_files_of_before_are_gone(desk):
     declare({}, {})
     assert "is not empty, and lacks" in desk.refused("site", *MOVE)
@@ -248,6 +249,7 @@ def test_move_back_once_the_files_of_before_are_gone(desk):
     move(desk, {}, {}, ["nfs4"] * 2)
 
 
+@pytest.mark.step
 def test_document_root_on_a_filer(desk):
     desk.cluster.run("filer", "cd /export/www; echo '<?php echo 6 * 7;' >index.php; echo filer >static.txt")
     users = [{"name": OPERATOR[0], "password": OPERATOR[1], "role": "operator"}]

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""What each release has stored on its nodes opens whole after an upgrade. The tests of one build on each other."""
+"""What each release has stored on its nodes opens whole after an upgrade."""
 
 from __future__ import annotations
 
@@ -103,6 +103,7 @@ def history(monitor):
     return [at for one in series for at, value in one["points"] if value is not None]
 
 
+@pytest.mark.step
 def test_users_log_history_certificates_drains_sessions_and_releases_stay(site):
     monitor = Monitor(site.cluster, OPERATOR, site.cluster.address("lvs1"))
     wait_for("some history", lambda: history(monitor), 120, every=2)

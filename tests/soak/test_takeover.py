@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""A hand-made pair with VIPs alone is adopted, operated, changed and given back. Each test builds on the one before."""
+"""A hand-made pair with VIPs alone is adopted, operated, changed and given back."""
 
 from __future__ import annotations
 
@@ -147,6 +147,7 @@ def follows_the_proxy(pair: Pair) -> None:
 
 
 @pytest.mark.usefixtures("both")
+@pytest.mark.step
 def test_one_director_runs_beside_its_hand_made_peer(pair: Pair) -> None:
     alone = pair.adopt("lvs1")
     with pair.serving():
@@ -155,6 +156,7 @@ def test_one_director_runs_beside_its_hand_made_peer(pair: Pair) -> None:
     follows_the_proxy(pair)
 
 
+@pytest.mark.step
 def test_the_other_follows(pair: Pair, both: str) -> None:
     with pair.serving():
         pair.run(both, "site")
@@ -176,6 +178,7 @@ def test_operations(pair: Pair, both: str) -> None:
     assert "there is none" in pair.run(both, "rehearse_failover", "-erehearse_confirm=true", refused=True)
 
 
+@pytest.mark.step
 def test_all_vrrp_settings_change(pair: Pair) -> None:
     """The router starts anew, which takes as long as a failover."""
     with pair.serving(loses=25):

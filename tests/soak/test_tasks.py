@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Scheduled tasks and workers on three hosts that do everything. Tests build on each other."""
+"""Scheduled tasks and workers on three hosts that do everything."""
 
 from __future__ import annotations
 
@@ -133,6 +133,7 @@ def text_of(state: dict, code: str) -> str:
     return " ".join(one["text"] for one in state["findings"] if one["code"] == code)
 
 
+@pytest.mark.step
 def test_one_run_deploys_them(site: EditedSite) -> None:
     site.run("site", "--check")
     site.run()
@@ -160,6 +161,7 @@ def test_kinds_do_their_work_without_a_visitor(site: EditedSite, monitor: Monito
     monitor.wait_until("their success", lambda seen: all(of(seen["tasks"], x)["state"] == "ok" for x in names), 120)
 
 
+@pytest.mark.step
 def test_second_run_and_audit_find_nothing_and_tell_no_secret(site: EditedSite) -> None:
     del site.variables["ha_web_applications"][1:]
     said = site.run("site", "--diff", "-vvv", TASKS + ",application,nginx,apache,php,exporter")
@@ -171,6 +173,7 @@ def test_second_run_and_audit_find_nothing_and_tell_no_secret(site: EditedSite) 
     site.run("site", TASKS)
 
 
+@pytest.mark.step
 def test_monitor_shows_output_failures_and_workers(site: EditedSite, monitor: Monitor) -> None:
     cluster = site.cluster
     as_php(site, "probe", "touch data/broken")
@@ -195,6 +198,7 @@ def test_monitor_shows_output_failures_and_workers(site: EditedSite, monitor: Mo
     monitor.wait_until("no such finding", lambda seen: not {"task_failed", "worker_down"} & codes(seen), 120)
 
 
+@pytest.mark.step
 def test_power_loss_costs_only_the_run_under_way(site: EditedSite) -> None:
     cluster = site.cluster
     run = ticks.wait(cluster, "minute", now(cluster))
@@ -230,6 +234,7 @@ def test_host_that_is_cut_off_stops_its_run_before_another_may_start(site: Edite
     wait_until_whole(cluster)
 
 
+@pytest.mark.step
 def test_release_waits_for_tasks_and_workers_and_none_starts_in_its_migration(
     site: EditedSite, monitor: Monitor
 ) -> None:
@@ -259,6 +264,7 @@ def test_no_minute_was_started_twice_or_missed(site: EditedSite) -> None:
     assert (ticks.twice(runs), ticks.missed(runs, 60)) == ([], [])
 
 
+@pytest.mark.step
 def test_workers_return_after_a_failed_release_new_files_and_maintenance(site: EditedSite) -> None:
     cluster, old = site.cluster, live(site)
     write("probe", {"migrate": "false"})
@@ -280,6 +286,7 @@ def test_workers_return_after_a_failed_release_new_files_and_maintenance(site: E
     on_all(site, "worker", began)
 
 
+@pytest.mark.step
 def test_server_that_missed_a_release_and_a_change_runs_nothing_old(site: EditedSite, monitor: Monitor) -> None:
     cluster = site.cluster
     PROBE["tasks"] = [{"name": "renamed", "schedule": "*:*:0/10", "command": note("renamed")}]
@@ -344,6 +351,7 @@ def test_changed_keys_take_effect(site: EditedSite) -> None:
     del PROBE["tasks"][1:]
 
 
+@pytest.mark.step
 def test_without_a_database_one_server_runs_them(site: EditedSite, monitor: Monitor) -> None:
     cluster = site.cluster
     site.variables |= {"ha_web_database_vip": False, "ha_web_task_server": "host3"}
@@ -367,10 +375,12 @@ def traces(site: EditedSite) -> str:
     names = "-name 'ha?web?scheduler*' -o -name 'ha-web-task*' -o -name 'ha-web-worker*'"
     find = f"find /etc /usr/lib /var/lib /run -path /var/lib/mysql -prune -o '(' {names} ')' -print"
     return "".join(
-        site.cluster.run(host, f"{find}; pgrep --full 'ha_web_schedule[r] '; true") for host in site.cluster.web
+        site.cluster.run(host, f"{find}; pgrep --full 'bin/ha-we[b] (scheduler|task|worker)'; true")
+        for host in site.cluster.web
     )
 
 
+@pytest.mark.step
 def test_scheduler_goes_with_the_last_task(site: EditedSite, monitor: Monitor) -> None:
     PROBE["tasks"] = []
     site.run("site", TASKS + ",exporter,monitor")

@@ -23,6 +23,7 @@ def site() -> Iterator[EditedSite]:
         yield made
 
 
+@pytest.mark.step
 def test_deployment(site: EditedSite) -> None:
     assert "VERSION_ID" not in site.cluster.run("web1", "cat /etc/os-release")
     site.run("site", "--check", "--diff")

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""docs/tutorial.md and then docs/moving-wordpress.md, as they stand. Each test builds on the one before."""
+"""docs/tutorial.md and then docs/moving-wordpress.md, as they stand."""
 
 from __future__ import annotations
 
@@ -191,6 +191,7 @@ def editor(reader, name, password, *act):
     return reader.cluster.python("client", EDITOR, f"https://{name}", password, *act).strip()
 
 
+@pytest.mark.step
 def test_project_with_its_vault(reader):
     follow(reader, TUTORIAL, 1, 2, 3)
     lab = yaml.safe_load((HERE / "lab.yml").read_text())
@@ -201,12 +202,14 @@ def test_project_with_its_vault(reader):
     assert not [secret for secret in (*reader.secrets.values(), "PRIVATE KEY") if secret.encode() in plain]
 
 
+@pytest.mark.step
 def test_deployment_on_bare_hosts(reader):
     for host in HOSTS:
         reader.cluster.run(host, "! dpkg-query --show nginx && ! dpkg-query --show mariadb-server")
     follow(reader, TUTORIAL, 5)
 
 
+@pytest.mark.step
 def test_site_has_https_and_an_editor(reader):
     follow(reader, TUTORIAL, 6)
     password = reader.secrets["vault_editor_password"]
@@ -248,6 +251,7 @@ def status(reader, path="/"):
     return shell(reader, f"curl -sS -o /dev/null -w '%{{http_code}}' https://{NEWS}{path}")
 
 
+@pytest.mark.step
 def test_old_site_is_copied(reader):
     cluster = reader.cluster
     cluster.run("client", f"mkdir -p ~/.ssh && cp ~vault/.ssh/authorized_keys ~/.ssh && {INSTALL} rsync")
@@ -261,6 +265,7 @@ def test_old_site_is_copied(reader):
     assert "converted to InnoDB: old_motto" in follow(reader, MOVING, 4)
 
 
+@pytest.mark.step
 def test_copy_works_before_the_name_moves(reader):
     assert "Old news" in follow(reader, MOVING, 5)
     has_everything(reader, VIP, uploads(reader, "client", OLD_UPLOADS))
@@ -270,6 +275,7 @@ def test_copy_works_before_the_name_moves(reader):
     point(reader, CLIENT, "old.pem")
 
 
+@pytest.mark.step
 def test_last_copy(reader):
     write(reader, "Ещё одна", "late.pdf")
     refused = shell(reader, "! ansible-playbook lvs.ha_web.database_import -e database=news -e dump=move/news.sql")
@@ -282,6 +288,7 @@ def test_last_copy(reader):
     assert status(reader, urlsplit(reader.trial).path) == "404"
 
 
+@pytest.mark.step
 def test_name_moves(reader):
     follow(reader, MOVING, 7)
     point(reader, VIP, "roots.pem")

@@ -8,7 +8,6 @@ import json
 import os
 import signal
 from contextlib import contextmanager
-from pathlib import Path
 
 import pytest
 from lab import playbook
@@ -95,21 +94,8 @@ def vrrp(**settings):
 
 @pytest.fixture
 def held(cluster, monkeypatch, tmp_path):
-    """Runs site until it stands still before a task. It is killed at the end of the block, unless it has ended."""
-
-    @contextmanager
-    def until(task, *arguments):
-        with monkeypatch.context() as patch:
-            patch.setenv("ANSIBLE_CALLBACK_PLUGINS", str(Path(__file__).with_name("unlucky")))
-            patch.setenv("ANSIBLE_LOG_PATH", str(tmp_path / "log"))
-            patch.setenv("LAB_HOLD_AT", task)
-            with playbook.under_way(cluster.engine, cluster.inventory, SITE, *DIRECTORS, *arguments) as controller:
-                patch.undo()
-                stopped = os.waitid(os.P_PID, controller.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
-                assert stopped.si_code == os.CLD_STOPPED, f"it has not come to {task!r}"
-                yield controller
-
-    yield until
+    monkeypatch.setenv("ANSIBLE_LOG_PATH", str(tmp_path / "log"))
+    yield lambda task, *arguments: playbook.held(task, cluster.engine, cluster.inventory, SITE, *DIRECTORS, *arguments)
     print("\n".join((tmp_path / "log").read_text().splitlines()[-25:]))
 
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""A WordPress of 0.5.0 with 20,000 pictures is upgraded, and gets real traffic. Tests build on each other."""
+"""A WordPress of 0.5.0 with 20,000 pictures is upgraded, and gets real traffic."""
 
 from __future__ import annotations
 
@@ -94,6 +94,7 @@ def log_in(cluster):
     return cluster.python(cluster.client, people.PROGRAM, "login", cluster.vip)
 
 
+@pytest.mark.step
 def test_upgrade_fails_no_request_and_logs_nobody_out(site, cluster):
     with People(cluster, people.first_upload(cluster, NAME), QUIET) as users:
         site.run()
@@ -267,6 +268,7 @@ def refused(users):
     return [one for one in users.failed() if re.match("RefusedError(?!.*not written)", one.error)]
 
 
+@pytest.mark.step
 def test_sessions_move_to_the_database(site, cluster):
     count = f"{CURL} --cookie /tmp/jar --cookie-jar /tmp/jar '{cluster.vip}/count.php?in=session'"
     first = int(cluster.run(cluster.client, count))
@@ -360,4 +362,4 @@ def test_all_is_turned_off_again(site, cluster):
     assert pictures.failed + pages.failed == []
     assert counters(cluster, 10)["session"] == 10
     for host in cluster.web:
-        assert not cluster.run(host, "pgrep --full '/cache-[l]ock|scheduler [p]urge'; ls /run/ha-web-local-reads")
+        assert not cluster.run(host, "pgrep --full 'ha-we[b] (cache-lock|purge)'; ls /run/ha-web-local-reads")

@@ -36,6 +36,8 @@ all:
     ansible_connection: docker
     # All nodes share one processor: what serves goes before what deploys, as if each had its own.
     ansible_python_interpreter: /usr/bin/nice -n 19 /usr/bin/python3
+    # Beside another engine this one may stand still for a second, which must move no VIP. Soaks have the default.
+    ha_web_advert_interval: "{{ 0.1 if lookup('ansible.builtin.env', 'HA_WEB_SOAK') else 0.5 }}"
     lab_name: ha-web-default
     lab_subnet: 10.89.0.0/24
     lab_image: stack

@@ -22,7 +22,7 @@ AUDIT = REPO / "playbooks/audit.yml"
 KEEPALIVED = "/etc/keepalived/keepalived.conf"
 NGINX = "/etc/nginx/nginx.conf"
 APACHE = "/etc/apache2/apache2.conf"
-SHOW = "/usr/local/lib/ha-web/show-keepalived"
+PROGRAM = "/usr/local/bin/ha-web"
 STRAY = "/usr/share/ha-web-monitor/page/js/stray.js"
 FPM = "$(ls -d /etc/php/*/fpm | tail -n 1)/php-fpm.conf"
 # Whatever a node has that an audit could change, but for what timers start on their own; columns are as wide as the
@@ -91,7 +91,7 @@ def table(cluster: Cluster) -> list[Drift]:
             "systemctl start ha-web-monitor.socket ha-web-monitor",
             [("lvs1", "ha-web-monitor", "is inactive")],
         ),
-        edited("lvs1", SHOW, f"chmod 0775 {SHOW}", ("lvs1", SHOW, "its mode is 0775, declared is 0755")),
+        edited("lvs1", PROGRAM, f"chmod 0775 {PROGRAM}", ("lvs1", PROGRAM, "its mode is 0775, declared is 0755")),
         Drift("lvs1", f"touch {STRAY}", f"rm {STRAY}", [("lvs1", STRAY, "exists, but is not declared")]),
         edited("web1", NGINX, f"echo '# by hand' >> {NGINX}", ("web1", NGINX, "'# by hand', declared is the end")),
     ]

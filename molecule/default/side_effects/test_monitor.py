@@ -72,7 +72,7 @@ def test_service_has_no_rights(cluster: Cluster, node: str) -> None:
     # In its own view of the file system.
     inside = f"nsenter --target={pid} --mount setpriv --reuid={SERVICE} --regid={SERVICE} --groups=ha-web-operators"
     may = ("/var/lib/ha-web/track/director", "/var/lib/ha-web/track/servers/web", "/var/lib/ha-web-monitor")
-    may_not = ("/etc/ha-web-monitor/config.json", "/usr/lib/ha-web-monitor", "/var/lib/ha-web", "/var/lib", "/etc")
+    may_not = ("/etc/ha-web-monitor/config.json", "/usr/lib/ha-web", "/var/lib/ha-web", "/var/lib", "/etc")
     writable = f"for path in {' '.join(may + may_not)}; do if test -w $path; then echo $path; fi; done"
     assert cluster.run(node, f"{inside} sh -c '{writable}'").split() == list(may)
 

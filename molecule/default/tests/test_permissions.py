@@ -77,6 +77,7 @@ def test_who_listens_is_declared(state: State, host: Host, cluster: Cluster) -> 
         expected |= {("tcp", port) for group in groups(host) for port in EXPORTERS[group]}
         if host.ansible.get_variables()["inventory_hostname"] in topology["monitor"]["hosts"]:
             expected.add(("tcp", topology["monitor"]["port"]))
+    expected.add(("tcp", topology["status_port"]))
     if "storage" in groups(host):
         expected.add(("tcp", 2049))
     found = set()

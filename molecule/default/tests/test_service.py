@@ -8,7 +8,7 @@ import uuid
 
 import pytest
 from lab.cluster import Cluster
-from lab.measure import access_log, outage
+from lab.measure import access_log, opcode_cache, outage
 from lab.measure.load import PATIENCE_S, Load
 from lab.report import wait_for
 
@@ -47,6 +47,18 @@ def test_nginx_and_apache_of_every_web_node_log_the_client(cluster: Cluster, ask
         apache = cluster.run(node, f"grep -F '{asked}' /var/log/apache2/access.log").splitlines()
         for logged in (access_log.lines(cluster, [node], asked), apache):
             assert {line.split()[0] for line in logged} == {client_address}, node
+
+
+@pytest.mark.usefixtures("asked")
+def test_pages_come_from_the_opcode_cache(cluster: Cluster) -> None:
+    def counts() -> list[int]:
+        caches = [opcode_cache.snapshot(cluster, node) for node in cluster.web]
+        return [sum(one[key] for one in caches) for key in ("hits", "misses")]
+
+    before = counts()
+    cluster.run(cluster.client, f"{CURL} --header 'Connection: close' 'http://{cluster.vip}/?[1-100]'")
+    hits, misses = (now - then for then, now in zip(before, counts(), strict=True))
+    assert hits >= 100 and misses < 30
 
 
 def test_static_file_is_served(cluster: Cluster) -> None:

@@ -33,6 +33,8 @@ all:
   vars:
     ansible_connection: docker
     ansible_python_interpreter: /usr/bin/python3
+    # Beside another engine this one may stand still for a second, which must move no VIP. Soaks have the default.
+    ha_web_advert_interval: "{{ 0.1 if lookup('ansible.builtin.env', 'HA_WEB_SOAK') else 0.5 }}"
     lab_name: ha-web-faults
     lab_subnet: 10.90.1.0/24
     lab_image: stack

@@ -12,13 +12,13 @@ from typing import Any
 
 import pytest
 from lab.cluster import Cluster
+from lab.measure import status
 from lab.measure.load import TIMEOUT_S, Load
 from lab.measure.monitor import Monitor, codes, of, states_of
 from lab.report import wait_for
-from lab.settings import SOAK
+from lab.settings import SLACK_S
 
-TRUTH_S = 10
-LATE_S = 0 if SOAK else 2  # beside another engine, the new master's first scrape may come one period late
+TRUTH_S = 10 + 2 * SLACK_S
 BOOT_S = 90
 
 
@@ -53,7 +53,7 @@ def is_well(cluster: Cluster, monitor: Monitor) -> None:
 
 def test_director_without_power(cluster: Cluster, monitor: Monitor) -> None:
     """The page comes back through the VIP within the failover's bound, and tells the truth."""
-    bound = cluster.router["failover_s"] + 0.25
+    bound = cluster.router["failover_s"] + 0.25 + SLACK_S
     # Without TLS the front has nothing to say but that it is there.
     page = Load(cluster, "/", rate=30, timeout=TIMEOUT_S, port=monitor.port)
     shown: dict[str, float] = {}
@@ -80,10 +80,12 @@ def test_director_without_power(cluster: Cluster, monitor: Monitor) -> None:
     assert outage < bound
     print({what: f"{when - at:.1f} s" for what, when in shown.items()})
     assert min(shown.values()) - at < TRUTH_S
-    assert shown["down"] - at < TRUTH_S + LATE_S
+    assert shown["down"] - at < TRUTH_S
     assert state["node"] == "lvs2"
     assert "director_down" in codes(state)
     assert of(state["services"], "web")["director"] == "lvs2"
+    seen = status.wait_until(cluster, "web1", "the new holder", lambda seen: seen["vips"][cluster.vip] == ["lvs2"])
+    assert seen["hosts"]["lvs1"] == "down" and seen["faults"][0]["nodes"] == ["lvs1"], seen["text"]
     cluster.power_on("lvs1")
     back = monitor.wait_until("lvs1 as master", lambda seen: states_of(seen)["lvs1"] == "master" and seen, BOOT_S)
     assert back["node"] in ("lvs1", "lvs2")

@@ -14,12 +14,13 @@ import pytest
 from clients import ask, shares
 from lab.cluster import Cluster
 from lab.drift import KEEP
+from lab.settings import SLACK_S
 
 VIP, SERVER = "10.91.16.107", "10.91.17.21"
 GONE = ""
-# Between what breaks and what sees it: processes that end and start, on a busy machine.
-SLACK_S = 1.0
-RETURN_S = 8.0
+# Between what breaks and what sees it: processes that end and start.
+TOLERANCE_S = 1.0 + SLACK_S
+RETURN_S = 8.0 + SLACK_S
 
 
 @dataclass(frozen=True)
@@ -103,7 +104,7 @@ def test_server_leaves_within_the_bound_and_returns(cluster: Cluster, name: str)
             mended_at = cluster.command_at(fault.node, fault.mends)
         back_at = _weight_is(cluster, fault.port, "1", 20)
     print(f"{name}: left after {left_at - broken_at:.2f} s of {bound:g}, back after {back_at - mended_at:.2f} s")
-    assert left_at - broken_at < bound + SLACK_S
+    assert left_at - broken_at < bound + TOLERANCE_S
     assert back_at - mended_at < RETURN_S
 
 

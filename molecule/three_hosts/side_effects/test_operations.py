@@ -106,7 +106,7 @@ def test_rolling_update_reboots_all_hosts_without_a_failed_request(
 def test_rehearsal_takes_any_host(cluster: Cluster, tmp_path: Path, host: str) -> None:
     """It asks for a file: ten pages of WordPress a second are more than the nodes' one processor makes."""
     options = {"rehearse_confirm": True, "rehearse_rate": 10, "rehearse_out": str(tmp_path)}
-    said = run(cluster, "rehearse_failover", rehearse_node=host, rehearse_path="/readme.html", **options)
+    said = run(cluster, "rehearse_failover", node=host, rehearse_path="/readme.html", **options)
     print(re.findall(r"(?m)^ +((?:outage|bound|failed|holder) .*)", said))
     assert "of tolerance: held" in said
     wait_until_whole(cluster)

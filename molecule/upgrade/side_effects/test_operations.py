@@ -207,7 +207,7 @@ def test_a_sick_server_ends_a_rolling_update(cluster: Cluster) -> None:
         said = run(cluster, "rolling_update", *nothing)
         assert weights(cluster, "web1") == weights(cluster, "web2") == {1}
     assert weights(cluster, "web3") == {0}
-    run(cluster, "restore", "-e", "node=web3")
+    run(cluster, "undrain", "-e", "node=web3")
     assert "web3  stays drained, as it was before" in said
     assert not NOT_DRAINED.findall(said)
 

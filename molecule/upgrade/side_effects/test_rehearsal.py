@@ -13,7 +13,7 @@ import pytest
 from lab import playbook
 from lab.cluster import Cluster
 from lab.measure.load import FILE, RATE
-from lab.settings import BUILD
+from lab.settings import BUILD, SLACK_S
 from lab.tools.browser import chromium
 from playwright.sync_api import Browser
 
@@ -43,7 +43,7 @@ def rehearsed(request: pytest.FixtureRequest, cluster: Cluster, out: Path) -> di
     kill = request.param
     cluster.wait_until_healthy()
     options = arguments(confirm=True, out=str(out), baseline_s=2, path=FILE, rate=RATE, **KILLS[kill])
-    wanted = ("-e", f"rehearse_kill={kill}", *options)
+    wanted = ("-e", f"rehearse_kill={kill}", *options, *(arguments(tolerance=SLACK_S) if SLACK_S else ()))
     said = playbook.output(cluster.engine, cluster.inventory, REHEARSE, *wanted)
     [file] = out.glob(f"*-{cluster.preferred_master}-{kill}.json")
     # At once, before anything could have put it right.

@@ -18,7 +18,7 @@ from lab.measure.load import COLD_PAGE_S, Load
 from lab.measure.visitor import Visitor
 from lab.node_program import NodeProgram
 from lab.report import wait_for
-from lab.settings import REPO, SOAK
+from lab.settings import EXACT, REPO, SOAK
 from lab.tools import applications
 
 SITE = REPO / "playbooks/site.yml"
@@ -180,12 +180,12 @@ def read_on(pages: list[str]) -> None:
     wait_for("more pages of the editor", lambda: len(pages) > before + 2, 120)
 
 
-def deploy(cluster: Cluster, *arguments: str) -> str:
-    said = playbook.output(cluster.engine, cluster.inventory, DEPLOY, "--extra-vars=application=blog", *arguments)
+def deploy(cluster: Cluster, *arguments: str, book: str = DEPLOY) -> str:
+    said = playbook.output(cluster.engine, cluster.inventory, book, "--extra-vars=application=blog", *arguments)
     moments = [float(cluster.run(node, f"stat --format=%.3Z {HOME}/current")) for node in cluster.web]
     print(f"all have switched within {max(moments) - min(moments):.3f} s")
     # Only soaks have the machine for themselves.
-    assert max(moments) - min(moments) < 1 or not SOAK
+    assert max(moments) - min(moments) < 1 or not EXACT
     return said
 
 
@@ -202,7 +202,7 @@ def test_release(cluster: Cluster) -> None:
         assert cached.isdisjoint(one.find(GENERATOR) for one in stranger.everywhere())
         if SOAK:
             read_on(pages)
-            assert "NOT UNDONE" in deploy(cluster, "--extra-vars=back=true")
+            assert "NOT UNDONE" in deploy(cluster, "--extra-vars=release=bookworm", book="lvs.ha_web.rollback")
             assert set(serving(cluster)) == {"bookworm"}
     versions = [one for one, _pages in groupby(json.loads(page)["versions"] for page in pages)]
     assert all(len(one) == 1 for one in versions), versions

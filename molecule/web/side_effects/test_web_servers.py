@@ -27,7 +27,7 @@ RELEASE = "readlink /srv/applications/blog/current"
 # playbook, in eight nodes at once.
 MIX = Mix(rate=30 if SOAK else 15, kept=3, kept_path="/", interval=1, downloads=12)
 LEFT = (
-    "ls -d /etc/systemd/system/ha-web-* /etc/systemd/system/*/ha-web-* /etc/sysctl.d/*ha-web* /usr/local/lib/ha-web"
+    "ls -d /etc/systemd/system/ha-web-* /etc/systemd/system/*/ha-web-* /etc/sysctl.d/*ha-web* /usr/lib/ha-web"
     " /etc/ha-web-firewall.nft 2>/dev/null;"
     " findmnt --noheadings --types nfs4; nft list tables | grep ha_web; ip -oneline address show to {vip};"
     " grep --with-filename --invert-match '^0$'"

@@ -27,7 +27,10 @@ _TOPICS = {
     ),
     "application": ("app application", "This playbook does not choose among applications. Leave it out."),
     "database": ("db database", "This playbook does not choose among databases. Leave it out."),
-    "release": ("release", "Releases are made by lvs.ha_web.deploy, and lvs.ha_web.rollback returns to an earlier one."),
+    "release": (
+        "release",
+        "Releases are made by lvs.ha_web.deploy, and lvs.ha_web.rollback returns to an earlier one.",
+    ),
     "version": ("version revision rev ref tag branch commit source", ""),
     "part": ("role service component tier", ""),
     "follow": ("follow", ""),

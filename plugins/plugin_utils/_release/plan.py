@@ -53,7 +53,14 @@ class Plan:
 
 
 def plan(
-    application: Application, wanted: str, seen: Seen, hosts: Sequence[str], folder: Path, *, moves: Sequence[Move] = (), named: str = ""
+    application: Application,
+    wanted: str,
+    seen: Seen,
+    hosts: Sequence[str],
+    folder: Path,
+    *,
+    moves: Sequence[Move] = (),
+    named: str = "",
 ) -> Plan:
     """Plan for ``hosts``; ``wanted`` is same, new or former. The source is packed into ``folder`` if needed."""
     right = _right(seen)

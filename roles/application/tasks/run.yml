@@ -6,9 +6,9 @@
 
 - name: Run the command on servers that have the newest release
   vars:
-    newest: "{{ __application_answers | lvs.ha_web.up_to_date(application_names[0])
-      | select('in', __application_hosts) }}"
-  when: __application_run.everywhere or inventory_hostname == newest | first | default(__application_first)
+    chosen: "{{ __application_hosts | select('in', __application_run.servers) }}"
+    newest: "{{ __application_answers | lvs.ha_web.up_to_date(application_names[0]) | select('in', chosen) }}"
+  when: inventory_hostname in (chosen if __application_run.everywhere else (newest or chosen)[:1])
   block:
     - name: Fail if the server has missed a release
       lvs.ha_web.fail:

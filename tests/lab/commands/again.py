@@ -9,6 +9,7 @@ test is part of the deployment, all of it is done again. A fault is ``molecule/S
 from __future__ import annotations
 
 import os
+import re
 import subprocess
 import sys
 from collections.abc import Mapping
@@ -21,7 +22,7 @@ from ..engine import engine
 from ..engine.engine import Engine
 from ..report import LabError, Steps
 from ..settings import BUILD, REPO
-from . import database, integration
+from . import database, integration, soak
 
 _PYTEST = (sys.executable, "-m", "pytest")
 
@@ -44,6 +45,9 @@ def run(test: str, scenario: str = "") -> int:
         return integration.run([test])
     if path.is_relative_to("tests/database"):
         return database.run([test])
+    if path.is_relative_to("tests/soak"):
+        # By -k, so that the steps before it are collected too. That takes no spaces in parameters.
+        return soak.run(path.stem.removeprefix("test_"), "-k", re.split(r"[^\w.\[\]-]", test.partition("::")[2])[0])
     return _call(*_PYTEST, test)
 
 

@@ -36,8 +36,7 @@ _OF_THE_RELEASE = [f"tests/integration/test_{name}.py" for name in (_DIFFERENT +
 def _files(release: str) -> dict[str, Path]:
     """Return what the container gets, by the path it has there."""
     parts = (
-        *("galaxy.yml", "meta", "plugins", "pyproject.toml", "roles/eaccelerator/files", "roles/exporter/files"),
-        *("roles/glusterfs/files", "roles/nginx/files"),
+        *("galaxy.yml", "meta", "plugins", "pyproject.toml", "roles/eaccelerator/files", "roles/node/files"),
         *("tests/integration", "tests/php", "tests/unit/support/ipvs_tables.py"),
         *("tests/lab/__init__.py", "tests/lab/reproduce.py"),
     )
@@ -71,7 +70,7 @@ def _run(found: engine.Engine, steps: Steps, release: str, arguments: Sequence[s
                 container.unpack(pythons.interpreter(name))
             container.run("sh", "-ec", _PREPARE)
         command = ("python3", "-m", "pytest", "--override-ini=testpaths=tests/integration", *arguments)
-        environment = {"HA_WEB_INTEGRATION": "1", "PYTHONPATH": "/srv/site:/srv"}
+        environment = {"HA_WEB_INTEGRATION": "1", "PYTHONPATH": f"/srv/site:/srv:/{COLLECTION}/roles/node/files"}
         code = container.show(*command, folder=f"/{COLLECTION}", environment=environment)
         if code:
             # Less its estimators, which come and go with every service.

@@ -74,7 +74,7 @@ class Plan:
 
 def plans(targets: Sequence[str], scenarios: Sequence[str], machine: Machine) -> list[Plan]:
     """Share out make's ``targets``, none of which takes times, and the scenarios."""
-    quick = [_job(target) for target in targets]
+    quick = [_job(*target.split()) for target in targets]
     least, most = GUEST_MEMORY_MIB
     share = least * 3 // 2
     enough = machine.memory >= share * (1 if machine.running else 2)
@@ -93,7 +93,7 @@ def plans(targets: Sequence[str], scenarios: Sequence[str], machine: Machine) ->
         Plan(
             [timed, shared],
             prefix=behind,
-            environment={"HA_WEB_MEMORY": first},
+            environment={"HA_WEB_MEMORY": first, "HA_WEB_BUSY": "1"},
         ),
         Plan(
             [shared],
@@ -103,6 +103,7 @@ def plans(targets: Sequence[str], scenarios: Sequence[str], machine: Machine) ->
                 "HA_WEB_APT_CACHE_PORT": str(APT_CACHE_PORT + 2),  # the next is that of the engine's own test
                 "HA_WEB_BROWSER_PORT": str(BROWSER_PORT + 2),
                 "HA_WEB_MEMORY": second,
+                "HA_WEB_BUSY": "1",
                 "HA_WEB_CORE": str(core),
             },
             logs=LOGS,

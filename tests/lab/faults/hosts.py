@@ -12,11 +12,11 @@ from ..cluster import Cluster
 from ..measure.database import Database
 from ..measure.people import People, Request
 from ..measure.storage import BRICKS, Storage
-from ..settings import IN_NODES
+from ..settings import IN_NODES, SLACK_S
 from .cut_off import CUT, MENDED
 
 # From then on no request fails.
-RECOVERS_S = 10
+RECOVERS_S = 10 + SLACK_S
 # Beyond the bound, and beyond the time in which bricks free the host's locks.
 _AWAY_S = RECOVERS_S + 1
 # Time for the other members to commit what they have received, and too short for them to eject one.

@@ -12,7 +12,7 @@ from ..cluster import Cluster
 from ..measure.outage import Reading
 from ..node_program import NodeProgram
 from ..report import LabError, wait_for
-from ..settings import IN_NODES
+from ..settings import IN_NODES, SLACK_S
 from .scene import DEADLINE_S, SETTLE_S, Outcome, Scene, Tell, scene
 
 # Of adverts: for so long two directors may both speak as master while the VIP moves.
@@ -284,7 +284,7 @@ def _returned(at: Scene, fault: str, since: float) -> Outcome:
 
 
 def _double_master(at: Scene) -> str:
-    limit = _DOUBLE_MASTER * at.cluster.router["advert_int_s"]
+    limit = _DOUBLE_MASTER * at.cluster.router["advert_int_s"] + SLACK_S
     seconds = at.watch.double_master_s()
     at.demand(f"no two masters for longer than {limit:g} s, was {seconds:.2f} s", seconds <= limit)
     return f"two masters for {seconds:.2f} s" if seconds else "never two masters"

@@ -11,9 +11,10 @@ from dataclasses import dataclass
 
 from ..cluster import Cluster
 from ..report import wait_for
+from ..settings import SLACK_S
 from .scene import DEADLINE_S, Outcome, Scene, Tell, scene
 
-_HEALED_WITHIN_S = 2.0
+_HEALED_WITHIN_S = 2.0 + SLACK_S
 _PARTED_S = 12.0  # longer than the interval at which a master announces its addresses again
 _LOSSY_S = 30.0
 _FIREWALL_TIMES = 5

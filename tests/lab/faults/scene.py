@@ -14,6 +14,7 @@ from ..measure.load import FILE, PATIENCE_S, RATE, TIMEOUT_S, Load, in_time, los
 from ..measure.outage import Reading, Sample
 from ..measure.watch import Watch
 from ..report import LabError, wait_for
+from ..settings import SLACK_S
 
 TOLERANCE_S = 0.25  # on top of every bound, for the machine's own scheduling
 SETTLE_S = 2.0  # without a failure, then a fault counts as over
@@ -97,7 +98,7 @@ class Scene:
 
     def demand_below(self, what: str, seconds: float, bound_s: float, reading: Reading | None = None) -> None:
         """Raise LabError when ``seconds`` is not below the bound and its tolerance."""
-        limit = bound_s + TOLERANCE_S
+        limit = bound_s + TOLERANCE_S + SLACK_S
         self.demand(f"{what} below {limit:.2f} s, was {seconds:.2f}", seconds < limit, reading)
 
     def holder(self) -> str:

@@ -11,7 +11,7 @@ from .. import playbook
 from ..cluster import Cluster
 from ..measure.download import download
 from ..report import wait_for
-from ..settings import REPO
+from ..settings import REPO, SLACK_S
 from . import masters
 from .scene import DEADLINE_S, SETTLE_S, Outcome, Tell, scene
 
@@ -22,7 +22,7 @@ _CONF = "/etc/keepalived/keepalived.conf"
 _BAD_LINE = "no_such_keyword"
 
 # The old holder gives the VIP up when it hears the new one.
-_MOVES_S = 0.1
+_MOVES_S = 0.1 + SLACK_S
 
 
 def download_survives(cluster: Cluster, tell: Tell) -> Iterator[Outcome]:

@@ -11,18 +11,18 @@ from types import TracebackType
 from ..cluster import Cluster
 from ..node_program import NodeProgram
 from ..report import wait_for
-from ..settings import ONLY_UP, REPO, SOAK
+from ..settings import EXACT, REPO, SOAK
 from . import outage
 from .outage import Sample
 
 # Requests a second. The full rate takes up to half of the embedded engine's processor. Where another engine runs beside
 # it, that leaves no idle time, and late adverts look like faults. So only make up, soaks and benchmarks have it.
-RATE = 100 if ONLY_UP or SOAK else 40
+RATE = 100 if EXACT else 40
 FILE = "/static.txt"  # for which nginx needs nobody: a page of PHP costs all nodes' one processor twice as much
 TIMEOUT_S = 0.8  # where a gap is measured: below one second, after which a lost SYN is sent again
 PATIENCE_S = 3.0  # where a fault must cost no request: an engine that is busy is late, and not wrong
 # Where no time is taken. Only soaks have the machine for themselves: elsewhere its speed must not decide.
-_UNTIMED_S = PATIENCE_S if SOAK else 30.0
+_UNTIMED_S = PATIENCE_S if SOAK and EXACT else 30.0
 COLD_PAGE_S = 60.0  # for a page of WordPress that must be compiled first, while the engine runs a playbook
 _SYN_AGAIN_S = 1.0  # Linux' first time-out of a SYN: RFC 6298
 _STANDSTILL_S = 0.5  # of the client's kernel, which then sends a SYN again before it looks for the answer

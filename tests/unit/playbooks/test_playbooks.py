@@ -78,6 +78,12 @@ def test_node_of_another_tier_is_refused(hosts: Path, name: str) -> None:
     assert code and "node names lvs1, and this run can work only on web1, web2" in words, words
 
 
+def test_restore_of_nothing_is_refused(hosts: Path) -> None:
+    declared = "{ha_web_backup: {repository: 'sftp:vault@192.0.2.9:/site', password: of this test alone}}"
+    code, words = run(hosts, "backup_restore", "-e", declared, "-e", "{ha_web_applications: [{name: a, source: a}]}")
+    assert code and "has nothing to restore" in words, words
+
+
 LEAVING = """
 - hosts: web1
   gather_facts: false

@@ -17,7 +17,7 @@ def test_the_workflow_runs_every_check_scenario_and_soak() -> None:
     listed = json.loads(subprocess.run(command, cwd=REPO, capture_output=True, check=True).stdout)
     assert {"lint", "unit", "sanity"} <= set(listed["quick"])
     assert {"integration", *(f"molecule SCENARIO={name}" for name in lanes.scenarios())} <= set(listed["lab"])
-    assert listed["soaks"] == [f"soak PART={name}" for name in soak.parts()]
+    assert listed["soaks"] == [f"soak PART={name}" for name in soak.everything()]
     jobs = yaml.safe_load((REPO / ".github/workflows/ci.yml").read_text())["jobs"]
     for name in ("quick", "lab"):
         assert list(jobs[name]["strategy"]["matrix"].values()) == [f"${{{{ fromJSON(needs.list.outputs.{name}) }}}}"]

@@ -5,18 +5,17 @@
 from __future__ import annotations
 
 import re
-import runpy
 import socket
 from concurrent.futures import ThreadPoolExecutor, wait
 
+from ha_web.director import shutdown
 from lab.settings import REPO
 
 
-def test_waits_for_a_busy_director_that_has_taken_the_connection(capsys):
-    tell = runpy.run_path(str(REPO / "roles/handover/files/shutdown.py"))["tell"]
-    tell.__globals__["_CONNECT_S"] = 0.2
+def test_waits_for_a_busy_director_that_has_taken_the_connection(capsys, monkeypatch):
+    monkeypatch.setattr(shutdown, "_CONNECT_S", 0.2)
     with socket.create_server(("127.0.0.1", 0)) as director, ThreadPoolExecutor() as pool:
-        told = pool.submit(tell, "127.0.0.1", "127.0.0.1", director.getsockname()[1])
+        told = pool.submit(shutdown.tell, "127.0.0.1", "127.0.0.1", director.getsockname()[1])
         with director.accept()[0]:
             assert not wait([told], 0.6).done
         told.result()

@@ -4,9 +4,7 @@
 
 from __future__ import annotations
 
-import importlib.util
 from pathlib import Path
-from types import ModuleType
 from typing import Any
 
 import yaml
@@ -19,15 +17,6 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined
 # Of every page, as no server is asked.
 DIGEST = "0123456789abcdef0123456789abcdef"
 ROLE = Path(__file__).resolve().parents[3] / "roles/keepalived"
-
-
-def program(name: str) -> ModuleType:
-    """Return a program that the role puts on directors, as a module."""
-    spec = importlib.util.spec_from_file_location(name, ROLE / f"files/{name}.py")
-    assert spec and spec.loader
-    module = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(module)
-    return module
 
 
 def _environment() -> Environment:

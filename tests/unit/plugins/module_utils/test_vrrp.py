@@ -19,7 +19,7 @@ IPV6 = bytes.fromhex("31 07 64 01 0f ff 00 00 20010db8000000000000000000000100")
 @pytest.mark.parametrize(
     ("payload", "family", "advert"),
     [
-        (VERSION_2, "ipv4", Advert(2, 51, 100, 1.0, ("192.0.2.100",))),
+        (VERSION_2, "ipv4", Advert(2, 51, 100, 1.0, ("192.0.2.100",), b"abcd")),
         (VERSION_3, "ipv4", Advert(3, 51, 200, 0.1, ("192.0.2.100", "192.0.2.101"))),
         (IPV6, "ipv6", Advert(3, 7, 100, 40.95, ("2001:db8::100",))),
     ],

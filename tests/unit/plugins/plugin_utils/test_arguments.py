@@ -75,7 +75,11 @@ def test_what_the_manual_types_is_taken() -> None:
         ),
         ("uninstall", "app application", "remove one application"),
         ("uninstall", "role tier", "removes all roles"),
-        ("deploy", "rollback roll_back rollBack rolback undo revert release version rollback_to", "lvs.ha_web.rollback"),
+        (
+            "deploy",
+            "rollback roll_back rollBack rolback undo revert release version rollback_to",
+            "lvs.ha_web.rollback",
+        ),
         ("rollback", "to version tag relase", "-e release="),
         ("logs", "follow", "--follow on a host"),
         ("deploy", "Back bacck deploy_back", "-e back="),

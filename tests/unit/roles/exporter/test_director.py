@@ -5,32 +5,19 @@
 from __future__ import annotations
 
 import json
-from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible.plugins.filter.core import FilterModule
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.model import ServiceId
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._exporter import director
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from ha_web.exporter.ipvs import declared_at
 from ha_web.exporter.states import Known, parse
-from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from unit.support.keepalived_examples import EXAMPLES
 
-ROLE = Path(__file__).resolve().parents[4] / "roles/exporter"
 
-
-def configuration(name: str, director: str = "lvs1") -> dict[str, Any]:
-    environment = Environment(loader=FileSystemLoader(ROLE / "templates"), trim_blocks=True, undefined=StrictUndefined)
-    environment.filters.update(FilterModule().filters())
-    rendered = environment.get_template("director.json.j2").render(
-        inventory_hostname=director,
-        ha_web_topology=build(EXAMPLES[name]).as_dict(),
-        __exporter_textfiles="/figures",
-        __exporter_state="/state",
-    )
-    found: dict[str, Any] = json.loads(rendered)
-    return found
+def configuration(name: str, host: str = "lvs1") -> dict[str, Any]:
+    return dict(json.loads(json.dumps(director(build(EXAMPLES[name]).as_dict(), host))))
 
 
 @pytest.mark.parametrize("name", EXAMPLES)

@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import HOMES
 from ha_web.exporter import sites
+from ha_web.tail import Tail
 from unit.support.nginx_conf import render
 
 
@@ -70,18 +71,18 @@ def test_failures_are_forgotten() -> None:
 
 def test_log_is_followed(tmp_path: Path) -> None:
     path = tmp_path / "log"
-    assert not sites.Log(path).read()
+    assert not Counter(Tail(path).lines())
     with path.open("ab", buffering=0) as nginx:
         nginx.write(b"before\n")
-        log = sites.Log(path)
+        log = Tail(path)
         nginx.write(b"ab\n" * 10**6 + b"ha")
-        assert log.read() == {b"ab": 10**6}
+        assert Counter(log.lines()) == {b"ab": 10**6}
         path.rename(tmp_path / "log.1")
         path.touch()
-        assert not log.read()
+        assert not Counter(log.lines())
         nginx.write(b"lf\n")
     path.write_bytes(b"rotated\n")
-    assert log.read() == {b"half": 1, b"rotated": 1}
+    assert Counter(log.lines()) == {b"half": 1, b"rotated": 1}
     (tmp_path / "log.1").unlink()
     path.write_bytes(b"cut\n")
-    assert log.read() == {b"cut": 1}
+    assert Counter(log.lines()) == {b"cut": 1}

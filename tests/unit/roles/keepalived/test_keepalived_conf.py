@@ -19,7 +19,8 @@ import pytest
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.model import SCHEDULERS
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.declared.checks import CHECK_TYPES
-from unit.support.keepalived_conf import ROLE, program, render
+from ha_web.director import show
+from unit.support.keepalived_conf import ROLE, render
 from unit.support.keepalived_examples import EXAMPLES
 from unit.support.topology_inventories import long, service, short
 
@@ -130,4 +131,4 @@ def test_preemption_is_the_roles_where_the_router_does_not_say(variables: dict[s
 def test_monitor_shows_no_part_of_a_password(mark: str) -> None:
     router = {"name": "a", "version": 2, "authentication": f"ab{mark}zzz"}
     lines = render(build(short(ha_web_virtual_routers=[router]))).splitlines()
-    assert [program("show").redacted(line).strip() for line in lines if "zzz" in line] == ["auth_pass ********"]
+    assert [show.redacted(line).strip() for line in lines if "zzz" in line] == ["auth_pass ********"]

@@ -8,10 +8,9 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
-from unit.support.keepalived_conf import program, render
+from ha_web.director import show
+from unit.support.keepalived_conf import render
 from unit.support.keepalived_examples import EXAMPLES
-
-SHOW = program("show")
 
 
 @pytest.mark.parametrize(
@@ -31,7 +30,7 @@ SHOW = program("show")
     ],
 )
 def test_secrets(line: str, shown: str | None) -> None:
-    assert SHOW.redacted(line) == (line if shown is None else shown)
+    assert show.redacted(line) == (line if shown is None else shown)
 
 
 @pytest.mark.parametrize("name", EXAMPLES)
@@ -39,7 +38,7 @@ def test_of_what_the_role_writes_nothing_but_secrets_is_hidden(name: str, tmp_pa
     written = render(build(EXAMPLES[name]))
     source, target = tmp_path / "keepalived.conf", tmp_path / "shown"
     source.write_text(written)
-    SHOW.main(str(source), str(target))
+    show.main(str(source), str(target))
     expected = [line if "auth_pass" not in line else "        auth_pass ********" for line in written.splitlines()]
     assert target.read_text().splitlines() == expected
     assert target.stat().st_mode & 0o777 == 0o644
@@ -52,7 +51,7 @@ def test_what_it_includes_is_shown_in_its_place(tmp_path: Path) -> None:
     (folder / "a.conf").write_text("a\nauth_pass s3cret\n")
     # It includes itself, and what is not there.
     (folder / "b.conf").write_text(f"includer {folder}/b.conf\ninclude missing\n")
-    assert list(SHOW.shown(str(tmp_path / "keepalived.conf"))) == [
+    assert list(show.shown(str(tmp_path / "keepalived.conf"))) == [
         "before",
         "include more/*.conf",
         f"# {folder}/a.conf",
@@ -66,4 +65,4 @@ def test_what_it_includes_is_shown_in_its_place(tmp_path: Path) -> None:
 
 
 def test_file_that_cannot_be_read_is_told_of(tmp_path: Path) -> None:
-    assert list(SHOW.shown(str(tmp_path / "none"))) == [f"# {tmp_path}/none: No such file or directory"]
+    assert list(show.shown(str(tmp_path / "none"))) == [f"# {tmp_path}/none: No such file or directory"]

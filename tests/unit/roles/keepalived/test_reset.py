@@ -5,9 +5,7 @@
 from __future__ import annotations
 
 import pytest
-from unit.support.keepalived_conf import program
-
-reset = program("reset")
+from ha_web.director import reset
 
 TABLE = """\
 IP Virtual Server version 1.2.1 (size=4096)

@@ -8,10 +8,9 @@ from ipaddress import ip_address
 from typing import Any
 
 import pytest
+from ansible_collections.lvs.ha_web.plugins.module_utils._vrrp import Heard, parse
+from ha_web.director import vrrp_guard as guard
 from unit.plugins.module_utils.test_vrrp import IPV6, VERSION_2, VERSION_3
-from unit.support.keepalived_conf import program
-
-guard = program("vrrp_guard")
 
 MASTER, OWN, VIP = "192.0.2.11", "192.0.2.12", "192.0.2.100"
 ROUTER = {
@@ -26,6 +25,11 @@ ROUTER = {
 }
 NEW = guard.Advert(MASTER, "unicast", 3, 51, 0.1, frozenset({VIP}), b"")
 LATE = guard.PATIENCE_S + 1
+
+
+def advert_to(destination: str, payload: bytes) -> Any:
+    family = f"ipv{ip_address(destination).version}"
+    return guard.compared(Heard(family, MASTER, ip_address(destination).is_multicast, parse(payload, family)))
 
 
 def verdict(*heard: Any, routers: tuple[dict[str, Any], ...] = (ROUTER,), at: float = LATE, ago: float = 0) -> str:
@@ -44,18 +48,13 @@ def verdict(*heard: Any, routers: tuple[dict[str, Any], ...] = (ROUTER,), at: fl
     ],
 )
 def test_advert(destination: str, payload: bytes, told: tuple[Any, ...]) -> None:
-    assert guard.parse(MASTER, ip_address(destination).packed, payload) == (MASTER, *told)
-
-
-@pytest.mark.parametrize("payload", [b"", VERSION_3[:11], b"\x32" + VERSION_3[1:]])
-def test_no_advert(payload: bytes) -> None:
-    assert guard.parse(MASTER, ip_address(OWN).packed, payload) is None
+    assert advert_to(destination, payload) == (MASTER, *told)
 
 
 def test_a_master_with_the_new_settings_ends_it() -> None:
     assert verdict(NEW) == "agreed"
     with_password = {**ROUTER, "version": 2, "advert_int_s": 1.0, "authentication": "abcd"}
-    assert verdict(guard.parse(MASTER, ip_address(OWN).packed, VERSION_2), routers=(with_password,)) == "agreed"
+    assert verdict(advert_to(OWN, VERSION_2), routers=(with_password,)) == "agreed"
 
 
 @pytest.mark.parametrize(

@@ -19,6 +19,6 @@ NEW, OLD, INCREMENTAL = b"mariadb_backup_galera_info", b"xtrabackup_galera_info"
     ids=["incremental from newer", "incremental from same", "full from newer", "data"],
 )
 def test_stream_passes_unchanged(tmp_path, stream, linked):
-    program = REPO / "roles/mariadb/files/sst_filter.py"
-    assert subprocess.check_output([sys.executable, program], input=stream, cwd=tmp_path) == stream
+    command, found = [sys.executable, "-m", "ha_web", "sst-filter"], {"PYTHONPATH": REPO / "roles/node/files"}
+    assert subprocess.check_output(command, env=found, input=stream, cwd=tmp_path) == stream
     assert (tmp_path / OLD.decode()).is_symlink() == linked

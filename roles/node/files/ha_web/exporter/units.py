@@ -49,8 +49,17 @@ class Units:
     def _in_use(self) -> dict[str, tuple[str, bool, bool]]:
         if not self._globs:
             return {}
-        shown = self._ask("show", "--property=Id,Names,UnitFileState,ActiveState,SubState", "--", *self._globs.values())
-        found: dict[str, tuple[str, bool, bool]] = {}
+        # To show a unit costs systemd as much as to list them all.
+        listed = self._ask("list-units", "--state=active", "--plain", "--no-legend", "--", *self._globs.values())
+        found = {
+            pattern: (name.removesuffix(".service"), True, False)
+            for name, *_states in map(str.split, listed.splitlines())
+            for pattern, glob in self._globs.items()
+            if fnmatchcase(name, glob)
+        }
+        if not (others := [glob for pattern, glob in self._globs.items() if pattern not in found]):
+            return found
+        shown = self._ask("show", "--property=Id,Names,UnitFileState,ActiveState,SubState", "--", *others)
         for block in shown.split("\n\n"):
             unit = dict(line.split("=", 1) for line in block.splitlines() if "=" in line)
             active = unit.get("ActiveState") in ("active", "reloading", "refreshing")

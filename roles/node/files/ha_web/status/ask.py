@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import os
 import socket
 import threading
 import time
@@ -16,9 +17,16 @@ from ..settings import Settings
 _GONE = Seen(failures=3, failing=float("inf"))
 
 
+def _age_s() -> float:
+    """Of this process. A busy host takes long to start it."""
+    with open("/proc/self/stat", encoding="utf-8") as file:
+        ticks = int(file.read().rpartition(")")[2].split()[19])
+    return time.clock_gettime(time.CLOCK_BOOTTIME) - ticks / os.sysconf("SC_CLK_TCK")
+
+
 def ask(settings: Settings, seconds: float) -> Scrapes:
-    """Return after so many seconds at the latest."""
-    end, port = time.monotonic() + seconds, settings["port"]
+    """Return so many seconds after the command's start at the latest, unless half of them have passed already."""
+    end, port = time.monotonic() + max(seconds - _age_s(), seconds / 2), settings["port"]
     found: dict[tuple[str, str], Seen] = {}
 
     def fetch(key: tuple[str, str], address: str) -> None:

@@ -18,7 +18,9 @@ def main(*arguments: str) -> int:
     parser = argparse.ArgumentParser("ha-web status", description=__doc__)
     parser.add_argument("--json", action="store_true", help="print it for programs")
     parser.add_argument("--all", action="store_true", help="do not shorten it to one screen")
-    parser.add_argument("--timeout", type=float, default=2, metavar="SECONDS", help="to wait for a host; 2 by default")
+    parser.add_argument(
+        "--timeout", type=float, default=2.5, metavar="SECONDS", help="to wait for a host; 2.5 by default"
+    )
     given = parser.parse_args(arguments)
     if not 0 < given.timeout <= 60:
         parser.error("--timeout must be more than 0, and 60 at most")

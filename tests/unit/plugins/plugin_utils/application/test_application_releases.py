@@ -74,7 +74,8 @@ class Servers:
     def plan(self, wanted: str, page: str = "", hosts: str = "ab") -> dict[str, Any]:
         if page:
             (self.source / "page").write_text(page)
-        made = plan(self.application("a"), wanted, self.seen(hosts), hosts, self.folder)
+        wanted, _colon, named = wanted.partition(":")
+        made = plan(self.application("a"), wanted, self.seen(hosts), hosts, self.folder, named=named)
         seen = {name: {"a": node.in_service()} for name, node in undeclared(f"{self.folder}/a", [self.name])}
         seen[self.name] = self.seen(hosts)
         made = with_former_maintenance(made, seen, possible_rename([self.name], seen), hosts)
@@ -691,3 +692,16 @@ def test_release_that_a_task_uses_is_kept(servers: Servers) -> None:
     assert [first in servers.seen()[host]["has"] for host in "ab"] == [True, False]
     servers.deploy("new", "5")
     assert first not in servers.seen()["a"]["has"]
+
+
+def test_rollback_to_a_named_release_can_be_repeated(servers: Servers) -> None:
+    first = servers.seen()["a"]["release"]
+    label, digest = first.rsplit("-", 1)
+    for page in "23":
+        servers.deploy("new", page)
+    for named, words in ((label, "fits several"), ("v9", f"is no release that is kept.*{first}")):
+        with pytest.raises(ReleaseError, match=words):
+            servers.plan(f"former:{named}")
+    assert "NOT UNDONE" in servers.deploy(f"former:{digest.upper()}")["words"][-1]
+    assert servers.read() == "11"
+    assert servers.deploy(f"former:{first}")["words"] == [f"shop: {first} is already live"]

@@ -51,7 +51,7 @@ def test_it_serves_and_ends_in_time(tmp_path: Path) -> None:
     environment = {
         **os.environ,
         "HA_WEB_MONITOR_CONFIG": str(configuration),
-        "PYTHONPATH": f"{REPO}/roles/monitor/files/service:{REPO}/.collections",
+        "PYTHONPATH": f"{REPO}/roles/node/files:{REPO}/.collections",
     }
     command = [sys.executable, "-m", "gunicorn", "--bind", f"unix:{path}", "--worker-class", "gthread"]
     command += ["--threads", "96", "--workers", "1", "ha_web.monitor.wsgi:application"]

@@ -1,0 +1,29 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""What ha-web status says on a node."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable
+from typing import Any
+
+from ..cluster import Cluster
+from ..report import LabError, wait_for
+
+Status = dict[str, Any]
+
+
+def wait_until(cluster: Cluster, node: str, what: str, condition: Callable[[Status], object]) -> Status:
+    """Return the first that meets the condition. All nodes report on one processor, so they get more time."""
+    seen: Status = {}
+
+    def met() -> object:
+        seen.update(json.loads(cluster.run(node, "ha-web status --json --all --timeout 10; test $? -lt 2")))
+        return condition(seen)
+
+    try:
+        wait_for(what, met, 60, every=2)
+    except LabError as error:
+        raise LabError(f"{error}\n{seen.get('text', '')}") from None
+    return seen
