@@ -15,7 +15,6 @@
 - name: Show the status of the cluster
   hosts: "{{ groups | lvs.ha_web.cluster_groups }}"
   gather_facts: false
-  any_errors_fatal: true
   ignore_unreachable: true
   vars:
     status_nodes: *nodes

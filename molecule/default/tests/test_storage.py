@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import pytest
 from lab.measure.visitors import SHARE
 
 # Each request counts one more, under a lock.
@@ -13,6 +14,8 @@ echo $count, " ", gethostname(), "\\n";"""
 
 
 def test_all_web_servers_count_in_one_file(cluster):
+    if not cluster.storage:
+        pytest.skip("this scenario has no storage host")
     for node in cluster.web:
         cluster.run(node, f"findmnt --types nfs4 {SHARE} && printf %s '{PAGE}' >/var/www/html/counter.php")
     try:

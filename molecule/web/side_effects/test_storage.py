@@ -270,3 +270,10 @@ def test_server_without_storage_is_ejected_where_storage_counts(cluster: Cluster
 
 def _sent_last(free: Load, node: str) -> float:
     return max(one.at for one in free.samples() if one.server == node)
+
+
+def test_watcher_is_restarted_for_a_new_package(cluster: Cluster) -> None:
+    process = "systemctl show --property=MainPID ha-web-storage"
+    before = cluster.run("web1", f"touch /usr/local/bin/ha-web; {process}")
+    playbook.output(cluster.engine, cluster.inventory, "lvs.ha_web.site", "--limit=web1")
+    assert cluster.run("web1", process) != before

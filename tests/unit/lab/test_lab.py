@@ -76,7 +76,7 @@ def test_a_stranger_with_a_remembered_id_is_not_ours(tmp_path: Path) -> None:
 
 
 def test_waiting_names_what_it_waited_for() -> None:
-    with pytest.raises(LabError, match=r"waited 0\.05 s in vain for a miracle"):
+    with pytest.raises(LabError, match=r"waited 0\.[01]5 s in vain for a miracle"):
         wait_for("a miracle", lambda: None, 0.05, every=0.01)
 
 

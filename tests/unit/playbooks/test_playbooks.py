@@ -79,7 +79,7 @@ def test_node_of_another_tier_is_refused(hosts: Path, name: str) -> None:
 
 
 def test_restore_of_nothing_is_refused(hosts: Path) -> None:
-    declared = "{ha_web_backup: {repository: 'sftp:vault@192.0.2.9:/site', password: of this test alone}}"
+    declared = "{ha_web_backup: {repository: 'rest:https://192.0.2.9/site', password: of this test alone}}"
     code, words = run(hosts, "backup_restore", "-e", declared, "-e", "{ha_web_applications: [{name: a, source: a}]}")
     assert code and "has nothing to restore" in words, words
 

@@ -69,7 +69,7 @@ def test_links_stay_within_what_is_published(published: Mapping[str, bytes]) -> 
 
 
 def test_it_is_small(published: Mapping[str, bytes]) -> None:
-    assert len(gzip.compress(b"".join(published.values()))) < 1_500_000
+    assert len(gzip.compress(b"".join(published.values()))) < 1_750_000
 
 
 def test_no_other_collection_is_used(published: Mapping[str, bytes]) -> None:

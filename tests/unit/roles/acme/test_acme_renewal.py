@@ -311,5 +311,7 @@ def test_retired_server_keeps_no_unit() -> None:
     role = VARIABLES.parents[1]
     units = {file.stem for kind in ("service", "timer") for file in role.glob(f"templates/*.{kind}.j2")}
     steps = yaml.safe_load((role / "tasks/retire.yml").read_text())[0]["lvs.ha_web.ensure"]["steps"]
-    removed = {step["file"]["path"].format(item=item) for step in steps if "file" in step for item in step["each"]}
+    removed = {
+        step["file"]["path"].format(item=item) for step in steps if "file" in step for item in step.get("each", [""])
+    }
     assert units and {f"/etc/systemd/system/{unit}" for unit in units} <= removed

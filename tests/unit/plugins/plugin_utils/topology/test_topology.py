@@ -324,6 +324,7 @@ def test_short_form_states_everything() -> None:
         "scripts": [],
         "track_processes": [],
         "track_files": [],
+        "status_port": 8850,
         "standby_file": "/var/lib/ha-web/track/director/standby",
         "bfd": [],
         "notify_fifo": None,
