@@ -11,5 +11,5 @@ minor_changes:
 breaking_changes:
   - Hosts answer each other's ``ha-web status`` at TCP port 8850. Allow that in a firewall of your own, or set
     ``ha_web_status_port`` to 0.
-  - The nodes' programs have moved to ``/usr/lib/ha-web``. Units, commands and metrics keep their names. The first run of
-    ``site`` restarts the database's members in turn.
+  - The nodes' programs have moved to ``/usr/lib/ha-web``. Units, commands and metrics keep their names. The first run
+    of ``site`` restarts the database's members in turn.

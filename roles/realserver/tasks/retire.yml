@@ -37,7 +37,7 @@
   lvs.ha_web.ensure:
     steps:
       - file: {path: "{item}", state: absent}
-        each: "{{ files + ['/etc/ha-web/nat.conf', '/etc/ha-web/tunnel.conf'] }}"
+        each: "{{ files | union(['/etc/ha-web/nat.conf', '/etc/ha-web/tunnel.conf']) }}"
   when: files | length > 0
   vars:
     files: "{{ __realserver_left_files | reject('search', '/multi-user.target.wants/')

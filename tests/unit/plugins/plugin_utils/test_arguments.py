@@ -80,7 +80,7 @@ def test_what_the_manual_types_is_taken() -> None:
             "rollback roll_back rollBack rolback undo revert release version rollback_to",
             "lvs.ha_web.rollback",
         ),
-        ("rollback", "to version tag relase", "-e release="),
+        ("rollback", "to version tag releases", "-e release="),
         ("logs", "follow", "--follow on a host"),
         ("deploy", "Back bacck deploy_back", "-e back="),
         ("deploy", "app apps applications applcaiton application_name app_name", "-e application="),

@@ -51,7 +51,7 @@ start)
         ip $family route replace throw "$one" table "$table"
     done
     rules | while read -r rule; do
-        ip $family rule add $rule 2>&1 | { ! grep -v 'File exists'; }
+        if ip $family rule add $rule 2>&1 | grep -v 'File exists'; then exit 1; fi
     done
     ;;
 stop)
