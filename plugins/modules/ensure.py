@@ -232,7 +232,7 @@ _STEP = {
     **{name: {"type": "dict"} for name in (*_ACTIONS, "vars")},
     **{name: {"type": "bool", "default": True} for name in ("when", "present", "diff")},
     **{name: {"type": "raw"} for name in ("read_by", "restarts", "watch")},
-    **{name: {"type": "str"} for name in ("status", "purge")},
+    **{name: {"type": "str"} for name in ("program", "status", "purge")},
     "secret": {"type": "bool", "default": False, "no_log": False},
     "each": {"type": "list", "elements": "raw"},
     "keep": {"type": "list", "elements": "str"},

@@ -42,6 +42,8 @@ time.sleep(600)
 CLOSED = [3306, 4000]
 # sshd does not run in the nodes: with its port open, the kernel says that nobody listens.
 SSH = [22]
+# Open among the cluster's hosts.
+STATUS = 8850
 # Adverts of VRRP version 3 with the highest priority, from the client, who is no director.
 ADVERTS = """
 import socket, struct, sys, time
@@ -152,11 +154,11 @@ def test_storage_is_for_web_servers_alone(cluster: Cluster, scans: Scans) -> Non
     for node in cluster.storage:
         address = cluster.address(node)
         assert scans[cluster.client, address] == {"open": [], "refused": SSH, "other": []}
-        assert scans[cluster.web[0], address] == {"open": [2049], "refused": SSH, "other": []}
+        assert scans[cluster.web[0], address] == {"open": [2049, STATUS], "refused": SSH, "other": []}
 
 
 def test_directors_reach_the_ports_they_check_and_scrape(cluster: Cluster, scans: Scans) -> None:
-    expected = {"open": served(cluster) + figures(cluster), "refused": SSH, "other": []}
+    expected = {"open": served(cluster) + [STATUS] + figures(cluster), "refused": SSH, "other": []}
     for node in cluster.directors:
         assert scans[node, cluster.address(cluster.web[0])] == expected
 
@@ -178,7 +180,8 @@ def test_directors_hear_each_other(cluster: Cluster) -> None:
     backup = next(node for node in cluster.directors if node not in cluster.holders())
     dropped = strangers(cluster, backup)
     received = "nft add table inet test; nft 'add chain inet test input { type filter hook input priority 10; }';"
-    received += " nft add rule inet test input meta l4proto 112 counter; sleep 2;"
+    received += " nft add rule inet test input meta l4proto 112 counter;"
+    received += " timeout 60 sh -c 'until nft list table inet test | grep -q packets.[1-9][1-9]; do sleep 0.5; done';"
     counted = cluster.run(backup, f"{received} nft list table inet test; nft delete table inet test").split()
     assert int(counted[counted.index("packets") + 1]) > 10
     assert strangers(cluster, backup) == dropped

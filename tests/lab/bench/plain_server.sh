@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # Debian's nginx, PHP-FPM and MariaDB as they come, for the WordPress of /root/wordpress.tar.gz.
+# shellcheck shell=sh
 set -e
 mkdir /var/www/blog
 cd /var/www/blog
