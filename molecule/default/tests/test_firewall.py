@@ -158,7 +158,7 @@ def test_storage_is_for_web_servers_alone(cluster: Cluster, scans: Scans) -> Non
 
 
 def test_directors_reach_the_ports_they_check_and_scrape(cluster: Cluster, scans: Scans) -> None:
-    expected = {"open": served(cluster) + [STATUS] + figures(cluster), "refused": SSH, "other": []}
+    expected = {"open": [*served(cluster), STATUS, *figures(cluster)], "refused": SSH, "other": []}
     for node in cluster.directors:
         assert scans[node, cluster.address(cluster.web[0])] == expected
 
