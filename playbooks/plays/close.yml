@@ -138,4 +138,4 @@
       ansible.builtin.include_role:
         name: lvs.ha_web.node
         tasks_from: uninstall
-      when: inventory_hostname not in ha_web_topology.groups.all
+      when: ha_web_topology.nodes[inventory_hostname].tiers | default([]) | length == 0
