@@ -71,7 +71,7 @@ def servers():
     with (
         php_fpm(file="traffic-php-fpm.conf"),
         web_servers("traffic"),
-        daemon(f"exec systemd-socket-activate {listening} sh -c '{again}'", sockets[-1]),
+        daemon(f"exec systemd-socket-activate --setenv=PYTHONPATH {listening} sh -c '{again}'", sockets[-1]),
         daemon(f"umask 0; exec python3 -m ha_web cache-lock {' '.join(SETTINGS['cache_lock'])}", LOCK),
     ):
         for one in sockets:
