@@ -35,6 +35,7 @@
           {{ '--requests' if lookup('lvs.ha_web.argument', 'requests') else '' }}
           -- {{ (logs_application or logs_tier or '') | quote }}
       register: logs_read
+      # The merged logs name each host that has given none, and why.
       failed_when: false
       when: inventory_hostname in (named_nodes or works_on)
 

@@ -25,6 +25,7 @@
       lvs.ha_web.sh:
         cmd: test ! -e /etc/ha-web/node.json || echo {{ inventory_hostname | quote }}
       register: status_found
+      # Another host is asked then. The next task fails if none is left.
       failed_when: false
       when: status_nodes is falsy or inventory_hostname in status_nodes
 
