@@ -5,6 +5,8 @@
 # What the cluster has put into the kernel of this host stays there, whatever others do: firewalls that begin with
 # `flush ruleset`, services of the network that start anew, cables, and files of sysctl.d that come later.
 set -u
+# Else systemctl writes to the journal itself, and on a busy host it is gone before journald has seen its unit.
+export SYSTEMD_LOG_TARGET=console
 
 units='ha-web-firewall.service ha-web-handover.service ha-web-nat@*.service ha-web-tunnel@*.service ha-web-vip@*.service
     ha-web-database-filter.service ha-web-glusterfs-filter.service'
