@@ -74,6 +74,11 @@ def test_files_are_merged_with_their_rotations_and_stack_traces(tmp_path):
     assert shown(tmp_path, 4) == ["old", "rotated", "other", "Gr\ufffd\ufffde\n#0 index.php"]
 
 
+def test_coloured_entries_and_lines_before_the_first_time_are_shown(tmp_path):
+    (tmp_path / "a.log").write_text("banner\n" + line(1, "plain") + "\x1b[1;31m" + line(2, "red\x1b[0m"))
+    assert shown(tmp_path) == ["banner", "plain", "red"]
+
+
 def test_application_cannot_have_root_read_another_file_or_hang(tmp_path):
     (tmp_path / "secret").write_text(line(1, "secret"))
     (tmp_path / "link.log").symlink_to("secret")

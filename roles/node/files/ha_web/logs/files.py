@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import glob
 import os
+import re
 import stat
 import time
 from collections import deque
@@ -21,6 +22,7 @@ from .sources import File
 _BLOCK = 1 << 16
 # Of a stack trace.
 _MOST_LINES = 20
+_COLOUR = re.compile(rb"\x1b\[[\d;]*m")
 
 
 def _open_untrusted(path: str, flags: int) -> int:
@@ -56,7 +58,7 @@ def _backwards(log: BinaryIO) -> Iterator[str]:
 
 def _text(line: bytes) -> str:
     """A power loss leaves zeros."""
-    return line.strip(b"\0\r").decode("utf-8-sig", "replace")
+    return _COLOUR.sub(b"", line).strip(b"\0\r").decode("utf-8-sig", "replace")
 
 
 def newest(file: File, path: str, since: float) -> Iterator[Entry]:
@@ -67,7 +69,7 @@ def newest(file: File, path: str, since: float) -> Iterator[Entry]:
                 return
             below: deque[str] = deque(maxlen=_MOST_LINES)
             last: list[str] = []
-            has_times = False
+            oldest = None
             for at, text in map(dated, filter(None, _backwards(log))):
                 if at is None:
                     below.appendleft(text)
@@ -78,9 +80,11 @@ def newest(file: File, path: str, since: float) -> Iterator[Entry]:
                 if file.wanted(text):
                     yield Entry(at, file.source, "\n".join([text, *below]))
                 below.clear()
-                has_times = True
-            if not has_times:
+                oldest = at
+            if oldest is None:
                 yield from (Entry(written, file.source, text) for text in last if file.wanted(text))
+            elif below and file.wanted(below[0]):
+                yield Entry(oldest, file.source, "\n".join(below))
 
 
 class Follower:
