@@ -11,7 +11,8 @@
   vars: &chosen
     logs_application: "{{ lookup('lvs.ha_web.argument', 'application', of='logs') }}"
     logs_tier: "{{ lookup('lvs.ha_web.argument', 'tier', of='logs') }}"
-    works_on: "{{ ha_web_topology.groups['web' if logs_application else 'all'] }}"
+    works_on: "{{ ha_web_topology.groups['web' if logs_application else 'all']
+      | reject('in', ha_web_topology.groups.retired) }}"
     named_nodes: "{{ lookup('lvs.ha_web.argument', 'node', of='logs') }}"
 
 - name: Show the logs of all hosts

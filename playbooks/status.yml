@@ -9,7 +9,7 @@
 - name: Validate the topology
   ansible.builtin.import_playbook: plays/topology.yml
   vars:
-    works_on: "{{ ha_web_topology.groups.all }}"
+    works_on: "{{ ha_web_topology.groups.all | reject('in', ha_web_topology.groups.retired) }}"
     named_nodes: &nodes "{{ lookup('lvs.ha_web.argument', 'node', of='status') }}"
 
 - name: Show the status of the cluster

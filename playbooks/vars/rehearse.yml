@@ -15,13 +15,14 @@ __rehearse_read: |
 __rehearse_folder: /run/ha-web-rehearsal
 __rehearse_watch: ha-web-rehearsal-watch
 
-__rehearse_node: "{{ [lookup('lvs.ha_web.argument', 'node', of='rehearse_failover'),
-  lookup('lvs.ha_web.argument', 'rehearse_node')] | select | map('trim') | unique | join(' and ') }}"
+__rehearse_older_node: "{{ lookup('lvs.ha_web.argument', 'rehearse_node') or '' }}"
+__rehearse_node: "{{ (lookup('lvs.ha_web.argument', 'node', of='rehearse_failover') or __rehearse_older_node) | trim }}"
 __rehearse_hosts: "{{ (ha_web_topology.groups.directors + [__rehearse_node] | select('in', ha_web_topology.groups.all))
   | unique }}"
 __rehearse_options:
   kill: "{{ lookup('lvs.ha_web.argument', 'rehearse_kill') or ('interface' if __rehearse_node else 'keepalived') }}"
   node: "{{ __rehearse_node }}"
+  older_node: "{{ __rehearse_older_node | trim }}"
   director: "{{ lookup('lvs.ha_web.argument', 'rehearse_director') or '' }}"
   service: "{{ lookup('lvs.ha_web.argument', 'rehearse_service') or '' }}"
   probe: "{{ lookup('lvs.ha_web.argument', 'rehearse_probe') or '' }}"

@@ -90,7 +90,8 @@ def test_status_says_for_whom_the_database_waits(cluster):
         cluster.run(host, "systemctl start --no-block mariadb")
     try:
         seen = status.wait_until(cluster, "host1", "the wait", lambda seen: seen["database"]["waits_for"])
-        print(cluster.run("host1", "bash -c 'time ha-web status' 2>&1; true"))
+        print(screen := cluster.run("host1", "TIMEFORMAT=%R bash -c 'time ha-web status' 2>&1; true"))
+        assert "waits for host3" in screen and float(screen.split()[-1]) < 3 + SLACK_S
         assert seen["hosts"]["host3"] == "down" and "database_recover -e without=host3" in seen["text"]
         assert "waits for host3" in playbook.refused(cluster.engine, cluster.inventory, "lvs.ha_web.status")
         assert "NO LOGS of host3: unreachable" in run(cluster, "logs", tier="database")

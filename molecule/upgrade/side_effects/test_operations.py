@@ -204,11 +204,11 @@ def test_a_sick_server_ends_a_rolling_update(cluster: Cluster) -> None:
         assert weights(cluster, "web1") <= {0}
         assert weights(cluster, "web2") == {1}
         cluster.run("web1", "systemctl start nginx")
-        said = run(cluster, "rolling_update", *nothing)
+        said = run(cluster, "rolling_update", *nothing, "-e", "node=web1,web3")
         assert weights(cluster, "web1") == weights(cluster, "web2") == {1}
     assert weights(cluster, "web3") == {0}
     run(cluster, "undrain", "-e", "node=web3")
-    assert "web3  stays drained, as it was before" in said
+    assert "web3  stays drained, as it was before" in said and "web2  weight" not in said
     assert not NOT_DRAINED.findall(said)
 
 

@@ -93,6 +93,7 @@ class Options(NamedTuple):
     return_s: float
     limit: str
     node: str = ""
+    older_node: str = ""
 
 
 class Director(NamedTuple):
@@ -201,6 +202,8 @@ class _Planner:
         known = [name for name, one in self.topology["nodes"].items() if one["tiers"]]
         if node not in known:
             self.error(f"node is {node}. The hosts of the cluster are {', '.join(known)}.")
+        elif self.options.older_node not in ("", node):
+            self.error("node and rehearse_node name different hosts. Leave one out.")
         elif self.options.director not in ("", node):
             self.error("node and rehearse_director name different hosts. Leave one out.")
         elif node in self.topology["single_points"]:

@@ -237,3 +237,9 @@ def test_any_host_has_the_bound_of_its_parts(node: str, heir: str, bound_s: floa
 def test_host_that_is_not_to_be_broken(node: str, kill: str, error: str) -> None:
     (said,) = any_host(node, kill, storage={"store1": "192.0.2.31"})["errors"]
     assert error in said
+
+
+def test_both_spellings_of_node_must_agree() -> None:
+    assert planned(healthy(), node="lvs1", older_node="lvs1")["node"] == "lvs1"
+    (said,) = planned(healthy(), node="lvs1", older_node="lvs2")["errors"]
+    assert "node and rehearse_node name different hosts" in said
