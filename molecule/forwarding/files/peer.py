@@ -5,13 +5,20 @@
 from __future__ import annotations
 
 import http.server
+import os
 import socket
 import socketserver
 import ssl
 import sys
 
 PORTS = {"udp": 9000, "tcp": 9001, "smtp": 9025, "dns": 9053, "https": 9443}
+SERVFAIL = b"\x82"
 CERTIFICATE = "/etc/ssl/peer.pem"
+
+
+def sick() -> bool:
+    """Tell whether to give wrong answers, which only a check that reads them notices."""
+    return os.path.exists(f"/run/sick-{sys.argv[1]}")
 
 
 class Udp(socketserver.BaseRequestHandler):
@@ -20,7 +27,7 @@ class Udp(socketserver.BaseRequestHandler):
     def handle(self) -> None:
         data, server = self.request
         name = socket.gethostname().encode()
-        server.sendto(name if data == b"who" else data, self.client_address)
+        server.sendto(name if data == b"who" or sick() else data, self.client_address)
 
 
 class Tcp(socketserver.BaseRequestHandler):
@@ -31,7 +38,7 @@ class Smtp(socketserver.StreamRequestHandler):
     """Takes any mail, and puts it into the journal."""
 
     def handle(self) -> None:
-        self.wfile.write(b"220 peer\r\n")
+        self.wfile.write(b"421 peer\r\n" if sick() else b"220 peer\r\n")
         answers = {b"QUIT": b"221 bye\r\n", b"DATA": b"354 go on\r\n"}
         for line in self.rfile:
             command = line[:4].upper()
@@ -47,7 +54,7 @@ class Dns(socketserver.BaseRequestHandler):
     def handle(self) -> None:
         query, server = self.request
         # A response, recursion available, one answer; the question again, and a pointer to its name.
-        header = query[:2] + b"\x81\x80" + b"\x00\x01\x00\x01\x00\x00\x00\x00"
+        header = query[:2] + b"\x81" + (SERVFAIL if sick() else b"\x80") + b"\x00\x01\x00\x01\x00\x00\x00\x00"
         question = query[12 : query.index(b"\x00", 12) + 5]
         answer = b"\xc0\x0c\x00\x01\x00\x01\x00\x00\x00\x3c\x00\x04" + bytes([192, 0, 2, 1])
         server.sendto(header + question + answer, self.client_address)
@@ -57,7 +64,8 @@ class Https(http.server.BaseHTTPRequestHandler):
     """A page, over TLS."""
 
     def do_GET(self) -> None:
-        self.send_response(200)
+        # Without a declared status, keepalived takes any 2xx.
+        self.send_response(202 if sick() else 200)
         self.send_header("Content-Length", "3")
         self.end_headers()
         self.wfile.write(b"ok\n")

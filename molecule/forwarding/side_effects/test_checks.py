@@ -40,6 +40,10 @@ def _peer(kind: str, port: int) -> Fault:
     return Fault(port, "web1", f"systemctl stop peer@{kind}", f"systemctl start peer@{kind}")
 
 
+def _sick(kind: str, port: int) -> Fault:
+    return Fault(port, "web1", f"touch /run/sick-{kind}", f"rm /run/sick-{kind}")
+
+
 def _script(code: int, weight: str) -> Fault:
     return Fault(9107, "lvs1", f"echo {code} > /etc/weight-of-web1", "echo 3 > /etc/weight-of-web1", weight)
 
@@ -60,6 +64,10 @@ FAULTS = {
     "SMTP_CHECK": _peer("smtp", 9104),
     "DNS_CHECK": _peer("dns", 9105),
     "SSL_GET": _peer("https", 9106),
+    "UDP_CHECK, wrong answer": _sick("udp", 9103),
+    "SMTP_CHECK, wrong answer": _sick("smtp", 9104),
+    "DNS_CHECK, wrong answer": _sick("dns", 9105),
+    "SSL_GET, wrong answer": _sick("https", 9106),
     "MISC_CHECK": _script(1, GONE),
     "MISC_CHECK, weight 0": _script(2, "0"),
     "MISC_CHECK, weight 10": _script(12, "10"),
