@@ -96,6 +96,18 @@ def test_two_deploy_at_once(desk: Desk, tmp_path: Path) -> None:
     assert not cluster.run("lvs1", "cat /run/ha-web-claim")
 
 
+def wait_for_watchdogs(desk: Desk) -> None:
+    """Until each has been fed anew, by the process that ran before."""
+
+    def shown(name: str) -> list[str]:
+        units = "$(cd /etc/systemd/system; grep --files-with-matches WatchdogSec ha-web-*.service)"
+        return desk.cluster.run("web1", f"systemctl show --value --property={name} {units}").split()
+
+    fed, processes = set(shown("WatchdogTimestampMonotonic")) - {"0"}, shown("MainPID")
+    wait_for("the watchdogs to be fed", lambda: fed.isdisjoint(shown("WatchdogTimestampMonotonic")), 130, every=5)
+    assert fed and shown("MainPID") == processes
+
+
 def test_clock_jumps_by_an_hour(desk: Desk) -> None:
     """All nodes have one clock. When it is back, a new file is older than the last reload."""
     cluster = desk.cluster
@@ -106,8 +118,10 @@ def test_clock_jumps_by_an_hour(desk: Desk) -> None:
         try:
             desk.run("drain", "-e", "node=web1")
             assert re.search(r"store1 clock: 3\d{3}\..* ahead of", desk.findings("--limit=store1"))
+            wait_for_watchdogs(desk)
         finally:
             cluster.run("lvs1", "date --set='-1 hour'")
+        wait_for_watchdogs(desk)
         desk.run("restore", "-e", "node=web1")
         size = desk.change()
         desk.run("site", "--tags=nginx", "--limit=web1", "-e", "ha_web_reload_in_turn=true")

@@ -62,6 +62,9 @@ look() {
     done
 }
 
+# SECONDS jumps with the clock.
+tick() { IFS=. read -r now _ </proc/uptime; }
+
 case $1 in
 parameters) parameters ;;
 watch)
@@ -73,12 +76,13 @@ watch)
         ! command -v nft >/dev/null || nft monitor tables &
         wait
     } | while read -rt 60 line || (($? > 128)); do
-        ((SECONDS < ${alive:-0})) || { NOTIFY_SOCKET=$systemd systemd-notify WATCHDOG=1 && alive=$((SECONDS + 50)); }
+        tick
+        ((now < ${alive:-0})) || { NOTIFY_SOCKET=$systemd systemd-notify WATCHDOG=1 && alive=$((now + 50)); }
         # What is added takes nothing away.
         case $line in *begin* | *Deleted* | *delete* | *'state UP'*) ;; *) continue ;; esac
         # A change comes in many lines: the look comes when they pause, or after 2 s.
-        until=$((SECONDS + 2))
-        while ((SECONDS < until)) && read -rt 0.2 _; do :; done
+        until=$((now + 2))
+        while ((now < until)) && read -rt 0.2 _; do tick; done
         look
     done
     ;;
