@@ -46,4 +46,5 @@ all:
       - keepalived-frozen
       - directors-parted
       - web-server-hangs
+      - web-server-wrong-content
       - all-web-servers-stop

@@ -82,6 +82,20 @@ def test_frozen_watchers_are_restarted_and_logs_follow_it(cluster):
 
 
 @pytest.mark.soak
+def test_frozen_daemons_with_longer_watchdogs_are_restarted(cluster):
+    units = "ha-web-queue ha-web-scheduler ha-web-keep"
+
+    def processes():
+        return set(cluster.run("host3", f"systemctl show --value --property=MainPID {units}").split())
+
+    frozen = processes()
+    assert "0" not in frozen
+    cluster.run("host3", f"systemctl kill --signal=STOP {units}")
+    wait_for("new daemons", lambda: processes().isdisjoint({*frozen, "0"}), 190, every=5)
+    is_well(cluster)
+
+
+@pytest.mark.soak
 def test_status_says_for_whom_the_database_waits(cluster):
     for host in cluster.web:
         cluster.run(host, "systemctl stop mariadb")
