@@ -6,6 +6,8 @@ minor_changes:
     ``/var/lib/ha-web-backup``, where the largest must fit with 512 MiB to spare.
   - backup - ``ha-web-backup repair`` repairs a repository whose storage has lost or changed data.
 bugfixes:
+  - backup - A backup that a reboot or its time-out stops unlocks the repository.
+    The next one waited for 30 minutes.
   - backup - After a proof had found damaged data, the next backups succeeded and were unreadable too. They now fail
     until the repository is repaired.
   - backup - With restic 0.18 an S3 bucket that does not exist is created, as with 0.14.

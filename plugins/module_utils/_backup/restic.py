@@ -173,11 +173,18 @@ class Restic:
     def _started(
         self, arguments: Sequence[str], output: Any, feed: IO[bytes] | None = None, through: Sequence[str] = ()
     ) -> Iterator[tuple[subprocess.Popen[bytes], Callable[[], str]]]:
-        command = ["nice", *through, *self.command, *arguments]
+        # In a session of its own: a task's whole process group gets SIGTERM, at which restic would leave its lock.
+        command = ["nice", *through, "setpriv", "--pdeathsig=INT", *self.command, *arguments]
         with tempfile.TemporaryFile(dir=self._private) as errors:
             given = feed or subprocess.DEVNULL
             with subprocess.Popen(
-                command, stdin=given, stdout=output, stderr=errors, env=self.environment, cwd="/"
+                command,
+                stdin=given,
+                stdout=output,
+                stderr=errors,
+                env=self.environment,
+                cwd="/",
+                start_new_session=True,
             ) as process:
                 try:
                     yield process, lambda: _text(errors)

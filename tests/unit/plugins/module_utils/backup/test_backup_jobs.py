@@ -9,7 +9,9 @@ import shutil
 import signal
 import subprocess
 import sys
+from contextlib import suppress
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application
@@ -49,7 +51,9 @@ def program(server, *arguments):
         *arguments,
     ]
     environment = {**os.environ, "PYTHONPATH": ":".join(sys.path)}
-    return subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, env=environment)
+    return subprocess.Popen(
+        command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, process_group=0, env=environment
+    )
 
 
 def test_site_is_backed_up_and_proved(server):
@@ -277,3 +281,21 @@ def test_command_that_is_stopped_says_so(server):
         assert "It was stopped" in running.communicate()[0].splitlines()[-1]
     assert not server.catalogue().backups
     assert 'cause="stopped"' in server.figures
+
+
+@pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGKILL])
+def test_task_that_the_scheduler_stops_leaves_no_lock(server, number):
+    def is_read():
+        with suppress(OSError):
+            children = Path(f"/proc/{running.pid}/task/{running.pid}/children").read_text().split()
+            return any(one.readlink() == large for pid in children for one in Path(f"/proc/{pid}/fd").iterdir())
+
+    (large := server.share / "large").touch()
+    os.truncate(large, 1 << 37)
+    with program(server, "backup") as running:
+        try:
+            wait_for("restic to read", is_read, 30)
+            assert list(server.repository.glob("locks/*"))
+        finally:
+            os.killpg(running.pid, number)
+    wait_for("its lock to go", lambda: not list(server.repository.glob("locks/*")), 5)
