@@ -23,6 +23,8 @@ DOCS := build/venv-docs
 up wordpress proof kills rehearse status shell down bench-balancer jobs: export HA_WEB_ONLY_UP := 1
 # The full rate of requests.
 bench-faults: export HA_WEB_SOAK := 1
+# The limits of make test, also for a part that runs alone.
+release-check: export HA_WEB_BUSY := 1
 NODE ?= lvs1
 SCENARIO ?= default
 RUNS ?= 5
