@@ -117,7 +117,7 @@ def test_timers_back_up_and_prove_while_a_host_is_off(site: Site) -> None:
     declared = site.variables["ha_web_backup"]
     declared |= {"schedule": "*/2 * * * *", "proof_schedule": "1-59/2 * * * *", "keep": {"last": 2}}
     site.run("site", "--tags=backup")
-    # A restic that is stopped just while it takes its lock leaves it, and the others wait for half an hour.
+    # A stopped task has 5 s to unlock the repository. On a busy lab that may not do, and the others wait 30 minutes.
     site.cluster.run("host1", "systemctl stop ha-web-scheduler")
     running = "systemctl list-units --no-legend --state=active 'ha-web-task@*'"
     wait_for("the tasks of host1 to end", lambda: not site.cluster.run("host1", running), 300, every=2)

@@ -26,6 +26,7 @@ T = TypeVar("T")
 # restic would try for a quarter of an hour.
 OPENS_S = 60
 _LOCK_POLL_S = 10
+_UNLOCKS_S = 10
 _SOME_UNREAD = 3
 # sftp has no word for it but "Failure", and restic 0.14 does not find out more.
 _FULL = re.compile(
@@ -57,7 +58,15 @@ def opened(settings: Settings, patience: float = 60, *, locks: bool = True) -> I
         settings.path(name).mkdir(0o700, exist_ok=True)
     # In memory: it holds keys, and must work when the disk is full.
     with tempfile.TemporaryDirectory(dir="/dev/shm", prefix="ha-web-backup-") as private:
-        yield Restic(settings, Path(private), patience, locks)
+        restic = Restic(settings, Path(private), patience, locks)
+        try:
+            yield restic
+        except BackupError as error:
+            if error.cause == "stopped" and locks:
+                # Stopped while it takes its lock, restic leaves it. Only this host can tell that its process is gone.
+                with suppress(BackupError):
+                    restic.once("unlock", limit=_UNLOCKS_S)
+            raise
 
 
 class Restic:

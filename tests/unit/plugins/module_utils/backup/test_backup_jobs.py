@@ -299,3 +299,18 @@ def test_task_that_the_scheduler_stops_leaves_no_lock(server, number):
         finally:
             os.killpg(running.pid, number)
     wait_for("its lock to go", lambda: not list(server.repository.glob("locks/*")), 5)
+
+
+def test_task_that_is_stopped_while_restic_takes_its_lock_leaves_none(server):
+    def locks():
+        return [one for one in server.repository.glob("locks/*") if "tmp" not in one.name]
+
+    (large := server.share / "large").touch()
+    os.truncate(large, 1 << 37)
+    with program(server, "backup") as running:
+        try:
+            wait_for("a lock", locks, 30, every=0.005)
+        finally:
+            running.terminate()
+        assert "It was stopped" in running.communicate()[0]
+    assert not locks()
