@@ -43,9 +43,8 @@
       awk '/ dup to / { for (n = 1; n < NF; n++) if ($n == "packets") sum += $(n + 1) } END { print sum + 0 }' \
         <<<"$(nft list table ip ha_web_handover; nft list table ip6 ha_web_handover)"
     }
-    end=$((SECONDS + {{ keepalived_drain_timeout | int }}))
     now=$(handed_over)
-    while test $SECONDS -lt $end; do
+    for _ in $(seq {{ keepalived_drain_timeout | int }}); do
       before=$now
       sleep 1
       now=$(handed_over)
