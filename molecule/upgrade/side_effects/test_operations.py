@@ -204,11 +204,13 @@ def test_a_sick_server_ends_a_rolling_update(cluster: Cluster) -> None:
         assert weights(cluster, "web1") <= {0}
         assert weights(cluster, "web2") == {1}
         cluster.run("web1", "systemctl start nginx")
-        said = run(cluster, "rolling_update", *nothing, "-e", "node=web1,web3")
+        said = run(cluster, "rolling_update", *nothing)
         assert weights(cluster, "web1") == weights(cluster, "web2") == {1}
+    named = run(cluster, "rolling_update", *nothing, "-e", "node=web3")
     assert weights(cluster, "web3") == {0}
     run(cluster, "undrain", "-e", "node=web3")
-    assert "web3  stays drained, as it was before" in said and "web2  weight" not in said
+    assert "web3  stays drained, as it was before" in said and "web2  weight" in said
+    assert "web3  stays drained" in named and "web2  weight" not in named
     assert not NOT_DRAINED.findall(said)
 
 

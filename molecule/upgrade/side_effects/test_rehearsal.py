@@ -44,8 +44,7 @@ def rehearsed(request: pytest.FixtureRequest, cluster: Cluster, out: Path) -> di
     cluster.wait_until_healthy()
     options = arguments(confirm=True, out=str(out), baseline_s=2, path=FILE, rate=RATE, **KILLS[kill])
     wanted = ("-e", f"rehearse_kill={kill}", *options, *(arguments(tolerance=SLACK_S) if SLACK_S else ()))
-    named = ("-e", f"node={cluster.preferred_master}") if kill == "host" else ()
-    said = playbook.output(cluster.engine, cluster.inventory, REHEARSE, *wanted, *named)
+    said = playbook.output(cluster.engine, cluster.inventory, REHEARSE, *wanted)
     [file] = out.glob(f"*-{cluster.preferred_master}-{kill}.json")
     # At once, before anything could have put it right.
     return {**json.loads(file.read_text()), "file": file, "said": said, "unhealthy": cluster.unhealthy()}

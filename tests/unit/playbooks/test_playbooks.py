@@ -78,6 +78,13 @@ def test_node_of_another_tier_is_refused(hosts: Path, name: str) -> None:
     assert code and "node names lvs1, and this run can work only on web1, web2" in words, words
 
 
+@pytest.mark.parametrize("name", ["status", "logs"])
+def test_retired_node_is_refused(hosts: Path, name: str) -> None:
+    hosts.write_text(HOSTS + "    retired: {hosts: {web3: {ansible_host: 192.0.2.23}}}")
+    code, words = run(hosts, name, "-e", "node=web3")
+    assert code and "node names web3, and this run can work only on lvs1, lvs2, web1, web2" in words, words
+
+
 def test_restore_of_nothing_is_refused(hosts: Path) -> None:
     declared = "{ha_web_backup: {repository: 'rest:https://192.0.2.9/site', password: of this test alone}}"
     code, words = run(hosts, "backup_restore", "-e", declared, "-e", "{ha_web_applications: [{name: a, source: a}]}")
