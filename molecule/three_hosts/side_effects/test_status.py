@@ -83,14 +83,18 @@ def test_frozen_watchers_are_restarted_and_logs_follow_it(cluster):
 
 @pytest.mark.soak
 def test_frozen_daemons_with_longer_watchdogs_are_restarted(cluster):
-    units = "ha-web-queue ha-web-scheduler ha-web-keep"
+    units = "ha-web-scheduler ha-web-keep"
 
     def processes():
         return set(cluster.run("host3", f"systemctl show --value --property=MainPID {units}").split())
 
     frozen = processes()
     assert "0" not in frozen
-    cluster.run("host3", f"systemctl kill --signal=STOP {units}")
+    cluster.run("host3", f"systemctl start ha-web-queue && systemctl kill --signal=STOP ha-web-queue {units}")
+    # The queue is started by a request that waits for it.
+    queue = cluster.run("host3", "systemctl show --value --property=Listen ha-web-queue.socket").split()[0]
+    assert "Apache" in cluster.run("host3", f"curl --silent --head --max-time 80 --unix-socket {queue} localhost")
+    assert "Watchdog timeout" in cluster.run("host3", "journalctl --unit=ha-web-queue")
     wait_for("new daemons", lambda: processes().isdisjoint({*frozen, "0"}), 190, every=5)
     is_well(cluster)
 
