@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Run ansible-test sanity, all of it, with what the package index gives.
+"""Run all tests of ansible-test sanity on the published code, with what the package index gives.
 
 ansible-test wants a collection in a folder ansible_collections/NAMESPACE/NAME that is no link, so
 it gets a copy of what git tracks or would add. The environments that it makes for its own tests are
@@ -53,6 +53,8 @@ def main() -> int:
     script.parent.mkdir(parents=True, exist_ok=True)
     script.write_text(GET_PIP, encoding="utf-8")
     command = [str(binaries / "ansible-test"), "sanity", "--python", python]
+    # They are not published, and half of pylint's work. make lint checks them.
+    command += ["--exclude=tests/", "--exclude=molecule/"]
     # Not below the repository: what git ignores there, ansible-test would too.
     with tempfile.TemporaryDirectory(prefix="ha-web-sanity-") as root:
         collection = Path(root, "ansible_collections/lvs/ha_web")

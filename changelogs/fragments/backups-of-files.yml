@@ -6,7 +6,7 @@ minor_changes:
     ``/var/lib/ha-web-backup``, where the largest must fit with 512 MiB to spare.
   - backup - ``ha-web-backup repair`` repairs a repository whose storage has lost or changed data.
 bugfixes:
-  - backup - A backup that a reboot or its time-out stops unlocks the repository.
+  - backup - A backup that a reboot or its time-out stops unlocks the repository, if that answers within 5 s.
     The next one waited for 30 minutes.
   - backup - After a proof had found damaged data, the next backups succeeded and were unreadable too. They now fail
     until the repository is repaired.
