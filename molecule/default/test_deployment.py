@@ -25,6 +25,8 @@ def test_stock_ansible_deploys_the_cluster(cluster: Cluster) -> None:
     # One host shows that modules arrive by SFTP too, which takes twice as long.
     by_sftp = "web1" if SOAK else "store1"
     with stock.controller(cluster, pipelined=set(cluster.nodes) - {by_sftp}) as controller:
+        if not SOAK:
+            controller.cache_bytecode()
         (login := controller.home / "login.yml").write_text(LOGIN)
         controller.run(login)
         ran = controller.run("lvs.ha_web.site")

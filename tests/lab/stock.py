@@ -20,10 +20,11 @@ from typing import NamedTuple
 
 from .cluster import Cluster
 from .playbook import failure
-from .settings import LOGIN_TIMEOUT_S, NETNS
+from .settings import BYTECODE_CACHE, LOGIN_TIMEOUT_S, NETNS
 from .tools import galaxy
 
 USER = "admin"
+_BYTECODE = "/run/lab-bytecode"
 # All nodes share one processor: what serves goes before what deploys.
 _ADMIT = f"""\
 set -e
@@ -56,6 +57,7 @@ class Controller:
         self.cluster, self.home = cluster, home
         self.collection = galaxy.install(archive, home / ".ansible/collections")
         self._calls = home / "calls"
+        self._environment = {"HOME": str(home), "LANG": "C.UTF-8"}
         (home / "bin").mkdir()
         for name in ("ssh", "sftp"):
             counting = home / "bin" / name
@@ -85,6 +87,18 @@ class Controller:
         }
         (self.home / "login.json").write_text(json.dumps({"all": {"hosts": hosts, "vars": login}}), encoding="utf-8")
 
+    def cache_bytecode(self) -> None:
+        """Let controller and nodes compile each file once. Not for benchmarks."""
+        (own := self.home / "bytecode").mkdir()
+        shutil.copy(BYTECODE_CACHE, own)
+        source = shlex.quote(BYTECODE_CACHE.read_text(encoding="utf-8"))
+        for node in self.cluster.nodes:
+            self.cluster.run(node, f"mkdir -p {_BYTECODE}; printf %s {source} >{_BYTECODE}/{BYTECODE_CACHE.name}")
+        login = json.loads((self.home / "login.json").read_bytes())
+        login["all"]["vars"]["ansible_python_interpreter"] = f"/usr/bin/env PYTHONPATH={_BYTECODE} /usr/bin/python3"
+        (self.home / "login.json").write_text(json.dumps(login), encoding="utf-8")
+        self._environment["PYTHONPATH"] = str(own)
+
     def attempt(self, playbook: Path | str, *arguments: str, **settings: str) -> Ran:
         """Run a playbook; ``settings`` are its only environment, beside a user's own."""
         inventories = (f"--inventory={one}" for one in (self.cluster.inventory.resolve(), self.home / "login.json"))
@@ -94,7 +108,7 @@ class Controller:
         begun = time.monotonic()
         done = subprocess.run(
             [*inside, "ansible-playbook", *inventories, *arguments, str(playbook)],
-            env={"HOME": str(self.home), "LANG": "C.UTF-8", "PATH": path, **settings},
+            env={**self._environment, "PATH": path, **settings},
             cwd=self.home,
             umask=0o077,
             stdin=subprocess.DEVNULL,
@@ -129,4 +143,4 @@ def controller(cluster: Cluster, archive: Path | None = None, pipelined: Contain
         home = Path(folder)
         yield Controller(cluster, archive or galaxy.build(home), home, pipelined)
         for node in cluster.nodes:
-            cluster.run(node, "systemctl stop ssh")
+            cluster.run(node, f"systemctl stop ssh && rm -rf {_BYTECODE}")
