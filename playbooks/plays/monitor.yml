@@ -6,12 +6,13 @@
   hosts: "{{ groups | lvs.ha_web.cluster_groups }}"
   gather_facts: false
   tasks:
+    # It describes all tiers, so a run with the tag of any role may outdate it.
     - name: Configure ha-web status
       ansible.builtin.import_role:
         name: lvs.ha_web.node
         tasks_from: status
-      tags: [status, exporter, monitor]
-      when: inventory_hostname in ha_web_topology.groups.all
+      tags: [always, status]
+      when: inventory_hostname in ha_web_topology.groups.all and 'uninstall' not in ansible_run_tags
 
     - name: Deploy the exporters
       ansible.builtin.include_role:
