@@ -24,7 +24,15 @@ from .settings import BYTECODE_CACHE, LOGIN_TIMEOUT_S, NETNS
 from .tools import galaxy
 
 USER = "admin"
-_BYTECODE = "/run/lab-bytecode"
+_BYTECODE = "/opt/lab-bytecode"
+_CACHE_BYTECODE = f"""\
+set -e
+mkdir --parents {_BYTECODE}
+cd {_BYTECODE}
+printf %s {{source}} >{BYTECODE_CACHE.name}
+printf '#!/bin/sh\\nPYTHONPATH={_BYTECODE} exec /usr/bin/python3 "$@"\\n' >python3
+chmod 755 python3
+"""
 # All nodes share one processor: what serves goes before what deploys.
 _ADMIT = f"""\
 set -e
@@ -93,9 +101,9 @@ class Controller:
         shutil.copy(BYTECODE_CACHE, own)
         source = shlex.quote(BYTECODE_CACHE.read_text(encoding="utf-8"))
         for node in self.cluster.nodes:
-            self.cluster.run(node, f"mkdir -p {_BYTECODE}; printf %s {source} >{_BYTECODE}/{BYTECODE_CACHE.name}")
+            self.cluster.run(node, _CACHE_BYTECODE.format(source=source))
         login = json.loads((self.home / "login.json").read_bytes())
-        login["all"]["vars"]["ansible_python_interpreter"] = f"/usr/bin/env PYTHONPATH={_BYTECODE} /usr/bin/python3"
+        login["all"]["vars"]["ansible_python_interpreter"] = f"{_BYTECODE}/python3"
         (self.home / "login.json").write_text(json.dumps(login), encoding="utf-8")
         self._environment["PYTHONPATH"] = str(own)
 
