@@ -33,7 +33,8 @@ ON_GLUSTER = ({**GLUSTER, "path": "/web/shared"}, {**GLUSTER, "path": "/web/uplo
 MOUNTS = "grep -E ' /srv/|ha-web-share' /proc/self/mountinfo; cat /etc/systemd/system/srv-*.mount"
 WWW = {"name": "www", **FILER, "path": "/www", "mount": "/srv/www"}
 NFS = "--tags=nfs"
-MOVE = ("--tags=nfs,php,firewall", "--limit=web:storage")
+LIMIT = "--limit=web:storage"
+MOVE = ("--tags=nfs,php,firewall", LIMIT)
 
 
 def declare(shared, uploads, *more, **variables):
@@ -96,8 +97,8 @@ def move(desk, shared, uploads, kinds):
 
 
 def nothing_is_left_to_do(desk):
-    assert "changed: [" not in desk.run("site", NFS)
-    assert "No finding." in desk.run("audit", "--limit=web:storage")
+    assert "changed: [" not in desk.run("site", NFS, LIMIT)
+    assert "No finding." in desk.run("audit", LIMIT)
 
 
 BAD = {
