@@ -53,7 +53,7 @@ def main() -> int:
     script.parent.mkdir(parents=True, exist_ok=True)
     script.write_text(GET_PIP, encoding="utf-8")
     command = [str(binaries / "ansible-test"), "sanity", "--python", python]
-    # They are not published, and half of pylint's work. make lint checks them.
+    # They are not published, and half of all Python files. make lint checks them.
     command += ["--exclude=tests/", "--exclude=molecule/"]
     # Not below the repository: what git ignores there, ansible-test would too.
     with tempfile.TemporaryDirectory(prefix="ha-web-sanity-") as root:

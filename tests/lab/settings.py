@@ -9,8 +9,8 @@ from pathlib import Path
 
 REPO = Path(__file__).resolve().parents[2]
 BUILD = REPO / "build"
-BYTECODE_CACHE = REPO / "tests/lab/in_nodes/sitecustomize.py"
 IN_NODES = REPO / "tests/lab/in_nodes"
+BYTECODE_CACHE = IN_NODES / "sitecustomize.py"
 
 # Built once and kept between runs, clones and branches.
 CACHE = Path(
