@@ -430,6 +430,16 @@ backups:
   borrows: *site
   instead: *of_backups
 
+renew_keys:
+  description: Renews the WireGuard keys of an overlay. See L(Keys, rented-hosts.md#keys).
+  options:
+    node:
+      description: The hosts that get a new key. All by default.
+      type: list
+      explicit: true
+  instead:
+    host: *name_nodes
+
 status:
   description: Shows the cluster on one screen, and fails if it has a fault. See L(Status and logs, status.md).
   options:

@@ -58,6 +58,15 @@
       ansible.builtin.include_tasks: tasks/check_redundancy.yml
       when: ha_web_rehearsal.kill != 'keepalived' and inventory_hostname == ha_web_rehearsal.node
 
+    - name: Wait until the floating address has followed the master
+      ansible.builtin.include_role:
+        name: lvs.ha_web.floating_address
+        tasks_from: wait
+      vars:
+        __floating_address_action: arrive
+        __prepared: true
+      when: ha_web_topology.overlay.floating_address is truthy and inventory_hostname == ha_web_rehearsal.director
+
     - name: Check that the report can be written
       run_once: true
       delegate_to: localhost

@@ -74,7 +74,7 @@
     measured: "{{ ha_web_topology.virtual_services | selectattr('address') | selectattr('check.type', 'eq', 'http') }}"
     ha_web_probe_host: "{{ (measured and switchover_gives + switchover_rests and not ansible_check_mode)
       | ternary(ha_web_topology.groups.outside | first | default(''), '') }}"
-    ha_web_probe_address: "{{ measured[0].address }}"
+    ha_web_probe_address: "{{ ha_web_topology.overlay.entrances | first | default(measured[0].address) }}"
     ha_web_probe_port: "{{ measured[0].port }}"
     ha_web_probe_path: "{{ measured[0].check.path }}"
     ha_web_probe_name: "{{ measured[0].check.virtual_host }}"

@@ -139,3 +139,4 @@
         name: lvs.ha_web.node
         tasks_from: uninstall
       when: ha_web_topology.nodes[inventory_hostname].tiers | default([]) | length == 0
+        and 'ha_web_former_overlay' not in group_names

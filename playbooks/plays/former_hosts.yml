@@ -7,10 +7,11 @@
   tags: [always]
   vars:
     own: "{{ ha_web_topology.nodes[inventory_hostname] | default({'tiers': [], 'roles': []}) }}"
-    optional: [database, arbitrator, replicated_storage, acme, scheduler, backup]
+    optional: [database, arbitrator, replicated_storage, acme, scheduler, backup, overlay, floating_address]
     former: "{{ ha_web_traces.stdout_lines | select('in', optional) | reject('in', own.tiers + own.roles)
       | map('regex_replace', '^', 'former_') }}"
-    present: "{{ own.roles | select('in', ['scheduler', 'backup']) | map('regex_replace', '^', 'with_') }}"
+    present: "{{ own.roles | select('in', ['scheduler', 'backup', 'overlay', 'floating_address'])
+      | map('regex_replace', '^', 'with_') }}"
     has_routers: "{{ 'routers' in ha_web_traces.stdout_lines or ha_web_topology.virtual_routers
       | selectattr('own_hosts') | selectattr('members', 'contains', inventory_hostname) | length > 0 }}"
   tasks:
@@ -28,6 +29,8 @@
           has acme /etc/ha-web-acme
           has scheduler /etc/ha-web-scheduler
           has backup /etc/ha-web-backup
+          has overlay $records/overlay
+          has floating_address $records/floating_address
           has routers /var/lib/ha-web/vrrp
           has applications /srv/applications
           has firewall /etc/ha-web-firewall.nft /etc/systemd/system/ha-web-firewall.service \

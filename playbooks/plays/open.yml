@@ -47,4 +47,5 @@
         name: lvs.ha_web.firewall
         apply: {tags: [firewall, keepalived]}
       tags: [firewall, keepalived]
-      when: ha_web_firewall | default(false) | bool or 'firewall' in ha_web_traces.stdout_lines
+      when: ha_web_firewall | default(ha_web_topology.overlay.network is truthy) | bool
+        or 'firewall' in ha_web_traces.stdout_lines

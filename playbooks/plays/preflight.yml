@@ -62,7 +62,7 @@
   tags: [always]
   vars:
     direct: "{{ ha_web_topology.virtual_services | selectattr('forwarding', 'eq', 'dr') | map(attribute='real_servers')
-      | flatten | map(attribute='address') | unique }}"
+      | flatten | map(attribute='address') | unique if not ha_web_topology.overlay.network else [] }}"
   tasks:
     - name: Look up the routes to real servers
       lvs.ha_web.sh:
@@ -78,7 +78,7 @@
         fail_msg: >-
           {{ inventory_hostname }} reaches {{ ha_web_routed.stdout_lines | join(', ') }} through a router, which direct
           routing cannot cross. Nothing was changed. Set forwarding: tun or nat for their services, or ha_web_address to
-          addresses in the directors' own network.
+          addresses in the directors' own network. For rented hosts, set ha_web_overlay: true in place of the VIPs.
 
     - name: Read the current IPVS table
       lvs.ha_web.ipvs_info:

@@ -14,6 +14,10 @@
   vars: &prepared {__prepared: true}
 - name: Find former hosts
   ansible.builtin.import_playbook: former_hosts.yml
+- name: Check the overlay
+  ansible.builtin.import_playbook: overlay/check.yml
+  vars: *prepared
+
 - name: Check storage
   ansible.builtin.import_playbook: storage/check.yml
   vars: *prepared
@@ -23,6 +27,10 @@
 - name: Open the firewalls
   ansible.builtin.import_playbook: open.yml
   vars: *prepared
+- name: Deploy the overlay
+  ansible.builtin.import_playbook: overlay/deploy.yml
+  vars: *prepared
+
 - name: Deploy storage
   ansible.builtin.import_playbook: storage/deploy.yml
   vars: *prepared
@@ -41,6 +49,10 @@
 - name: Deploy directors
   ansible.builtin.import_playbook: directors.yml
   vars: *prepared
+- name: Deploy the floating address
+  ansible.builtin.import_playbook: overlay/floating_address.yml
+  vars: *prepared
+
 - name: Deploy scheduled tasks and workers
   ansible.builtin.import_playbook: scheduler.yml
   vars: *prepared
@@ -59,6 +71,10 @@
 - name: Deploy backups
   ansible.builtin.import_playbook: backup/deploy.yml
   vars: *prepared
+- name: Remove former hosts from the overlay
+  ansible.builtin.import_playbook: overlay/close.yml
+  vars: *prepared
+
 - name: Uninstall, only with its tag
   ansible.builtin.import_playbook: uninstall.yml
   tags: [never, uninstall]

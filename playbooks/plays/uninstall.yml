@@ -48,6 +48,12 @@
       loop: [scheduler, backup]
       when: inventory_hostname in ha_web_topology.groups.web + ha_web_topology.groups.retired
 
+    - name: Remove the floating address' service and credentials
+      ansible.builtin.include_role:
+        name: lvs.ha_web.floating_address
+        tasks_from: uninstall
+      when: ha_web_topology.overlay.network is truthy
+
     # From the clients inwards, so nothing that still runs depends on what goes.
     - name: Uninstall each tier
       ansible.builtin.include_tasks: ../tasks/uninstall_tier.yml
@@ -55,6 +61,14 @@
       loop_control:
         loop_var: uninstall_tier
         label: "{{ uninstall_tier.name }}"
+
+    - name: Uninstall the overlay
+      ansible.builtin.include_role:
+        name: lvs.ha_web.overlay
+        tasks_from: uninstall
+      vars:
+        packages_restore_later: false
+      when: ha_web_topology.overlay.network is truthy
 
     - name: Release the claim
       ansible.builtin.import_tasks: ../tasks/release_claim.yml

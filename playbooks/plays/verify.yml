@@ -68,9 +68,11 @@
   tasks:
     - name: Check that each virtual service answers
       lvs.ha_web.serving:
-        virtual_services: "{{ clusters | map(attribute='virtual_services') | flatten }}"
+        virtual_services: "{{ clusters | map('lvs.ha_web.public_services', absent) | flatten }}"
         as_client: true
       vars:
+        absent: "{{ groups['directors'] | map('extract', hostvars) | rejectattr('ha_web_served', 'defined')
+          | map(attribute='inventory_hostname') }}"
         clusters: "{{ groups['all'] | map('extract', hostvars) | selectattr('ha_web_served', 'defined')
           | map(attribute='ha_web_topology') | selectattr('groups.outside', 'contains', inventory_hostname)
           | unique(attribute='cluster') if ha_web_topology.cluster else [ha_web_topology] }}"

@@ -24,6 +24,7 @@ from ..plugin_utils._inventory_sources import all_hosts
 from ..plugin_utils._keepalived.pool import changes
 from ..plugin_utils._monitor import monitor_peer_secret, monitor_urls
 from ..plugin_utils._node.logs import merged_logs
+from ..plugin_utils._overlay.public_services import public_services
 from ..plugin_utils._php.role import php_settings
 from ..plugin_utils._release.plan import up_to_date
 from ..plugin_utils._steps.footprint import of_role as footprint
@@ -74,6 +75,7 @@ class FilterModule:
             "monitor_urls": monitor_urls,
             "php_settings": php_settings,
             "pool_changes": pool_changes,
+            "public_services": public_services,
             "readable": readable,
             "topologies": topologies,
             "topology": topology,

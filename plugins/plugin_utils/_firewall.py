@@ -46,7 +46,7 @@ class Settings:
 
 def configure(role: Role, connection: str = "", former: str = "") -> dict[str, Any]:
     """``ruleset`` also keeps open what the host's ``former`` ruleset opens; ``declared`` does not."""
-    if not boolean(role.variable("ha_web_firewall", False), strict=False):
+    if not boolean(role.variable("ha_web_firewall", "overlay" in role.node.get("roles", ())), strict=False):
         return {"errors": ""}
     settings, problems = read(role)
     openings = [Opening(**one) for one in role.node.get("openings", ())] + status.openings(role.topology, role.host)

@@ -44,3 +44,5 @@ def configure(role: Role, php: str = "") -> dict[str, Any]:
 def check_cluster(role: Role, problems: Problems) -> None:
     if role.topology["handover"]["serving"] and not boolean(role["enabled"], strict=False):
         problems.add("handover_enabled", "is false, but directors that are real servers need handover.", "Remove it.")
+    elif role.topology["overlay"]["network"] and not boolean(role["enabled"], strict=False):
+        problems.add("handover_enabled", "is false, but the entrances of an overlay need handover.", "Remove it.")

@@ -216,6 +216,14 @@ def addresses(topology: Mapping[str, Any], node: str) -> list[str]:
     return list(dict.fromkeys([own, *vips]))
 
 
+def _public_addresses(topology: Mapping[str, Any], nodes: Sequence[str]) -> list[str]:
+    """Return which addresses an overlay leads to the page of these nodes."""
+    overlay = topology["overlay"]
+    own = [overlay["hosts"][one]["public_address"] for one in nodes if one in overlay["hosts"]]
+    floats = overlay["floating_address"] and set(topology["groups"]["directors"]) <= set(topology["monitor"]["hosts"])
+    return [overlay["floating_address"], *own] if floats else own
+
+
 def url(name: str, port: int) -> str:
     """Return the origin of the page, as browsers spell it."""
     host = f"[{name}]" if ":" in name else name
@@ -226,6 +234,8 @@ def monitor_urls(topology: Mapping[str, Any]) -> list[str]:
     """Return where people open the page: at VIPs first, behind which there is always one that serves."""
     topology = plain(topology)
     monitor, nodes = topology["monitor"], topology["nodes"]
+    if public := _public_addresses(topology, monitor["hosts"]):
+        return [url(address, monitor["port"]) for address in public]
     found = [addresses(topology, name) for name in monitor["hosts"] if name in nodes]
     # IPVS gives all ports above 1023 of its address to a persistent service of FTP.
     ftp = [one["address"] for one in topology["virtual_services"] if one["port"] == _FTP and one["persistence_timeout"]]
@@ -277,6 +287,7 @@ def configuration(
         **({"database_vip": database["vip"]} if database["members"] else {}),
         **({"mail": {**mail, "url": monitor_urls(topology)[0]}} if (mail := _mail(Problems(), values)) else {}),
         **({"scheduler": True} if topology["scheduler"]["version"] else {}),
+        **({"floating_address": floating} if (floating := topology["overlay"]["floating_address"]) else {}),
         "volumes": [volume_of(one["share"]) for one in topology["replicated_storage"]["volumes"]],
         "single_points": dict(topology["single_points"]),
         # Of all exporters. During an upgrade the previous release's service reads this key too.
@@ -303,7 +314,7 @@ def _with_database(
 
 def hosts(topology: Mapping[str, Any], node: str, names: Iterable[str]) -> list[str]:
     """Return by which addresses and names browsers and peers may ask a node."""
-    return list(dict.fromkeys([*addresses(topology, node), *_known(node), *names]))
+    return list(dict.fromkeys([*addresses(topology, node), *_public_addresses(topology, [node]), *_known(node), *names]))
 
 
 def _known(node: str) -> list[str]:

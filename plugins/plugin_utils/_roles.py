@@ -38,6 +38,7 @@ def _modules() -> Iterator[tuple[str, ModuleType]]:
 MODULES = dict(_modules())
 # The tiers that have each role.
 GROUPS = {role: tuple(tier for tier in TIERS if role in roles([tier])) for role in roles(TIERS, applications=False)}
+GROUPS["overlay"] = tuple(TIERS)
 # Neither a fact nor anything else that a run defines on its way.
 _NEVER_DEFINED = re.compile(r"'(?!ansible_|role_|packages_|ha_web_topology|__)\w+' is undefined")
 # Roles that report, or accept, a string in place of a list.
@@ -83,9 +84,9 @@ class _Host:
         self._topology = own.get("ha_web_topology")
         groups = (self._topology or own).get("groups", {})
         off = ["monitor", "exporter"] if self._topology and not self._topology["monitor"]["enabled"] else []
-        # Other tools have variables that begin with acme_ too.
-        if "acme" not in (self._topology or {}).get("nodes", {}).get(name, {}).get("roles", ()):
-            off.append("acme")
+        # Other tools have variables that begin with these names too.
+        own_roles = (self._topology or {}).get("nodes", {}).get(name, {}).get("roles", ())
+        off += [role for role in ("acme", "overlay") if role not in own_roles]
         self._roles = [
             role for role, its in GROUPS.items() if role not in off and any(name in groups.get(one, ()) for one in its)
         ]

@@ -31,7 +31,7 @@ class Authority:
         self, cluster: Cluster, number: int, seconds: int, external_account: dict[str, str] | None = None
     ) -> None:
         self._cluster, self._unit, self._port = cluster, f"pebble{number}", 14000 + number
-        route = self._run(f"ip -o route get {cluster.vip}").split()
+        route = self._run(f"ip -o route get {cluster.entrance}").split()
         self._address = route[route.index("src") + 1]
         self.variables = {
             "acme_agree_terms": True,
@@ -55,7 +55,7 @@ class Authority:
             test -e https.pem || openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -noenc \\
                 -subj /CN=pebble -addext subjectAltName=IP:{self._address} -keyout https.key -out https.pem
             systemctl is-active --quiet pebble-dns || systemd-run --unit=pebble-dns pebble-challtestsrv \\
-                -defaultIPv4 {cluster.vip} -defaultIPv6 '' -http01 '' -https01 '' -tlsalpn01 ''
+                -defaultIPv4 {cluster.entrance} -defaultIPv6 '' -http01 '' -https01 '' -tlsalpn01 ''
             echo {shlex.quote(json.dumps({"pebble": settings}))} >{self._unit}.json
             systemctl stop {self._unit} || true
             systemd-run --unit={self._unit} --property=StandardOutput=truncate:{_FOLDER}/{self._unit}.log \\

@@ -148,6 +148,11 @@ class Cluster:
         return str(self.topology["virtual_services"][0]["address"])
 
     @property
+    def entrance(self) -> str:
+        """Where visitors arrive: the VIP, unless that lies in an overlay."""
+        return str([*self.topology["overlay"]["entrances"], self.vip][0])
+
+    @property
     def endpoint(self) -> str:
         """The first virtual service's address and port."""
         return f"{self.vip}:{self.topology['virtual_services'][0]['port']}"

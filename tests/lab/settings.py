@@ -99,6 +99,7 @@ NODE_STACK = (
     "galera-arbitrator-4",
     "python3-pymysql",
     "nftables",
+    "wireguard-tools",
     "tcpdump",
     "prometheus",
     "prometheus-node-exporter",

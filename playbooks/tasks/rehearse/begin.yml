@@ -37,7 +37,7 @@
   ansible.builtin.include_tasks: ../probe_start.yml
   vars:
     ha_web_probe_host: "{{ __rehearse_plan.probe }}"
-    ha_web_probe_address: "{{ __rehearse_plan.address }}"
+    ha_web_probe_address: "{{ __rehearse_plan.entrance }}"
     ha_web_probe_port: "{{ __rehearse_plan.port }}"
     ha_web_probe_path: "{{ __rehearse_plan.path }}"
     ha_web_probe_name: "{{ __rehearse_plan.host }}"

@@ -31,7 +31,7 @@ def problems(run: Run, volume: str, bricks: Sequence[str], pending: int, without
     found = [f"the brick {one} is offline" for one in offline if not {one, one.partition(":")[0]} & set(without)]
     found += _missing_clients(online)
     # What is written while a brick is away waits for it.
-    if found or offline:
+    if found or offline or len(bricks) == 1:
         return found
     if pending > _LISTED:
         return [f"{volume} has {pending} files to heal"]

@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from ...module_utils._glusterfs.layout import PREFIX, peer_id, volume_of
+from ...module_utils._glusterfs.layout import COPIES, PREFIX, peer_id, volume_of
 from ...module_utils._problems import Problem, report
 from .._topology.declared.fields import names
 
@@ -21,8 +21,8 @@ _CLIENTS = "auth.allow"
 _MANUAL = "docs/storage.md"
 
 
-def options(reserve: int, clients: Iterable[str]) -> dict[str, str]:
-    return {
+def options(reserve: int, clients: Iterable[str], copies: int = COPIES) -> dict[str, str]:
+    wanted = {
         _CLIENTS: ",".join(sorted(clients)),
         # Clients go on without a silent host after 5 s. A kernel answers however busy its host is; a brick gets longer.
         "client.tcp-user-timeout": "5",
@@ -47,6 +47,7 @@ def options(reserve: int, clients: Iterable[str]) -> dict[str, str]:
         "cluster.heal-timeout": "10",
         "storage.reserve": str(reserve),
     }
+    return {key: value for key, value in wanted.items() if copies > 1 or not key.startswith("cluster.")}
 
 
 class Plan:
@@ -79,6 +80,7 @@ class Plan:
             "new": [one["share"] for name, one in self._shares.items() if name not in self._volumes],
             "new_pool": not self._volumes,
             "replaced": [old for name in self._volumes for old, _new in self._replacements(name)],
+            "growing": any(map(self._grows, self._volumes)),
             "peer_ids": [peer_id(one) for one in self._hosts.values()],
             "probing": self._probing(),
             "replacing": self._replacing(),
@@ -130,8 +132,13 @@ class Plan:
             or state["bricks"].get(self._path(host, volume), {}).get("id") != known["id"]
         ]
 
+    def _grows(self, volume: str) -> bool:
+        return len(self._volumes[volume]["bricks"]) < len(self._hosts)
+
     def _replacements(self, volume: str) -> list[tuple[str, str]]:
         """Return old and new brick. They are the same where a disk was lost."""
+        if self._grows(volume):
+            return []
         bricks = self._volumes[volume]["bricks"]
         own = {_address(one): one for one in bricks}
         left = next((one for one in bricks if _address(one) not in self._hosts.values()), "")
@@ -153,6 +160,9 @@ class Plan:
         for name, volume in self._volumes.items():
             if not volume["started"]:
                 commands.append(["volume", "start", name, "force"])
+            if self._grows(name):
+                added = [self._brick(host, name) for host in self._without_copy(name)]
+                commands.append(["volume", "add-brick", name, "replica", str(COPIES), *added, "force"])
             for old, new in self._replacements(name):
                 commands.append(["volume", "reset-brick" if old == new else "replace-brick", name, old, new])
                 commands[-1] += ["commit", "force"]
@@ -165,8 +175,9 @@ class Plan:
             if new:
                 # Forced, since bricks may lie on the root file system.
                 bricks = [self._brick(host, name) for host in self._states]
-                commands.append(["volume", "create", name, "replica", str(len(self._hosts)), *bricks, "force"])
-            commands += self._set(name, options(self._reserve, self._clients(name, keep=True)))
+                replica = ["replica", str(COPIES)] if len(self._hosts) > 1 else []
+                commands.append(["volume", "create", name, *replica, *bricks, "force"])
+            commands += self._set(name, options(self._reserve, self._clients(name, keep=True), len(self._hosts)))
             commands += [["volume", "start", name]] * new
         return commands
 
@@ -200,7 +211,7 @@ class Plan:
 
     def _problems(self) -> list[Problem]:
         """Each kind would be followed by those after it."""
-        kinds = (self._foreign_pools, self._lost_copies, self._folders_in_the_way, self._absent_hosts)
+        kinds = (self._foreign_pools, self._fewer_hosts, self._lost_copies, self._folders_in_the_way, self._absent_hosts)
         return next((found for kind in kinds if (found := list(kind()))), [])
 
     def _foreign_pools(self) -> Iterator[Problem]:
@@ -211,9 +222,20 @@ class Plan:
             elif state["peers"] and not state["volumes"] and state["uuid"] not in ("", peer_id(self._hosts[host])):
                 yield Problem(host, f"is in a pool with {names(state['peers'])}.", "Detach it: gluster peer detach.")
 
+    def _fewer_hosts(self) -> Iterator[Problem]:
+        if any(len(one["bricks"]) > len(self._hosts) for one in self._volumes.values()):
+            remedy = "Keep three hosts in the group. To go back to one, restore a backup on it."
+            yield Problem(names(self._hosts), "has one of three copies, which may lack the newest files.", remedy)
+
     def _lost_copies(self) -> Iterator[Problem]:
         """One copy alone may be the one that was behind."""
-        lost = {name: hosts for name in self._volumes if len(hosts := self._without_copy(name)) > 1}
+        for name, volume in self._volumes.items():
+            if len(volume["bricks"]) == 1 and self._source in self._without_copy(name):
+                remedy = "Mount a disk that is missing, and check glusterfs_root. If it is gone, restore a backup."
+                yield Problem(self._source, f"lacks the only copy of {name}, {volume['bricks'][0]}.", remedy)
+                return
+        whole = (name for name in self._volumes if not self._grows(name))
+        lost = {name: hosts for name in whole if len(hosts := self._without_copy(name)) > 1}
         for name, hosts in list(lost.items())[:1]:
             yield Problem(
                 names(hosts),

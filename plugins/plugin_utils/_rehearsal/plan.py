@@ -11,6 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ...module_utils._ipvs.model import endpoint
+from ...module_utils._overlay.layout import TUNNEL
 from .._arguments import declared
 from .._topology.tiers import TIERS
 
@@ -25,6 +26,7 @@ _VRRP = (
 _CHECKS = "the time in which the health checks find a silent server"
 _UNNOTICED = "nothing, since no request needs this host"
 _DATABASE = (5.0, "the time in which the database goes on without a silent member")
+_FLOATING = (20.0, "10 s for the cluster, and 10 s for the provider to move the floating address")
 _OF_DATA = {
     "database": _DATABASE,
     "arbitrator": _DATABASE,
@@ -149,6 +151,7 @@ class _Planner:
         bound_s, reason = max(self._bounds(node, director, router, service), default=(0.0, _UNNOTICED))
         # The others must go on without it, and not because it is back.
         down_s = self.options.down_s if reason == _VRRP else max(self.options.down_s, math.ceil(bound_s + 5))
+        entrance = self._entrance(node) or service["address"]
         plan = {
             "errors": [],
             **{name: getattr(self.options, name) for name in ("kill", *_BETWEEN)},
@@ -161,10 +164,11 @@ class _Planner:
             "service": service["name"],
             "router": router["name"],
             "address": service["address"],
+            "entrance": entrance,
             "port": service["port"],
             "path": self.options.path,
             "host": self.options.host or service["virtual_host"],
-            "url": _url(service["address"], service["port"], self.options.path),
+            "url": _url(entrance, service["port"], self.options.path),
             "probe": probe,
             "device": device,
             "bound_s": bound_s,
@@ -181,6 +185,11 @@ class _Planner:
         }
         return {**plan, "warning": warning(plan)}
 
+    def _entrance(self, node: str) -> str:
+        """In an overlay: the floating address, or that of a director that stays."""
+        overlay = self.topology["overlay"]
+        return next((str(x) for x in overlay["entrances"] if x != overlay["hosts"][node]["public_address"]), "")
+
     def _of_directors(self) -> dict[str, Reading]:
         return {name: reading for name, reading in self.readings.items() if name in self.names}
 
@@ -192,6 +201,8 @@ class _Planner:
             yield router["failover_s"], _VRRP
         if self.options.kill == "keepalived":
             return
+        if node == director and self.topology["overlay"]["floating_address"]:
+            yield _FLOATING
         # A director that serves has a heartbeat, which is as fast as VRRP.
         if node != director and node in (server["name"] for server in service["real_servers"]):
             yield service["ejection_s"], _CHECKS
@@ -325,6 +336,8 @@ class _Planner:
 
     def _device(self, router: Mapping[str, Any], node: str) -> str:
         """What carries VRRP, and with it the VIP; on other hosts, their own address."""
+        if self.topology["overlay"]["network"]:
+            return TUNNEL
         member = router["members"].get(node) or {"address": self.topology["nodes"][node]["address"], "interface": ""}
         address = _canonical(member["address"])
         interfaces = self.readings[node].interfaces

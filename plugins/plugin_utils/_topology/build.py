@@ -14,6 +14,8 @@ from .declared.inventory import Inventory, Reader
 from .derived.single_points import single_points
 from .derived.topology import derive
 from .model import Topology, TopologyError
+from .overlay import declared as declared_overlay
+from .overlay import tier as overlay
 from .rules.validation import validate
 from .storage import tier as storage
 
@@ -23,13 +25,18 @@ _PACKAGES = (storage, database)
 
 def build(inventory: Inventory) -> Topology:
     """Return the topology of an inventory that is one cluster."""
-    reader = Reader(inventory)
+    as_written = Reader(inventory)
+    network = declared_overlay.read(as_written)
+    reader = Reader(declared_overlay.inside(inventory, network))
     stages = [scheduler.read, backup.read_tasks, *(tier.read for tier in _PACKAGES), backup.read_contents]
     declared = reader.declaration(stages)
-    if problems := reader.problems() + validate(declared, [tier.RULES for tier in _PACKAGES]):
+    declared.overlay = network
+    declared_overlay.read_hosts(as_written, declared)
+    packages = (*_PACKAGES, overlay)
+    if problems := as_written.problems() + reader.problems() + validate(declared, [tier.RULES for tier in packages]):
         raise TopologyError(problems)
-    topology = derive(declared, [tier.open_ports for tier in _PACKAGES])
-    for tier in _PACKAGES:
+    topology = derive(declared, [tier.open_ports for tier in packages])
+    for tier in packages:
         tier.derive(topology, declared)
     scheduler.derive(topology, declared)
     backup.derive(topology, declared)

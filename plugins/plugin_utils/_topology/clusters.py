@@ -97,7 +97,8 @@ def overlaps(topologies: Sequence[Topology]) -> Iterator[Problem]:
     for topology in topologies:
         for host in topology.nodes:
             hosts.setdefault(host, []).append(topology.cluster)
-        for vip in dict.fromkeys(vip.bare for one in topology.virtual_routers for vip in one.addresses):
+        vips = (vip.bare for one in topology.virtual_routers for vip in one.addresses)
+        for vip in topology.overlay.entrances or dict.fromkeys(vips):
             addresses.setdefault(vip, []).append(topology.cluster)
     for found, remedy in (
         (hosts, f"Set its {NAME} or ha_web_vip to that of one. The other can name it by {{address: ...}}."),
@@ -124,7 +125,7 @@ def doubts(topologies: Sequence[Topology], inventory: Callable[[], Inventory]) -
         yield from (f"cluster {topology.cluster}, {one}" if topology.cluster else one for one in topology.warnings)
         yield from _merged({name: inventory() for name in topology.groups["directors"]})
         yield from _unheard(topology, inventory())
-    for one, other in combinations(topologies, 2):
+    for one, other in combinations([one for one in topologies if not one.overlay.network], 2):
         same = {router.vrid for router in one.virtual_routers} & {router.vrid for router in other.virtual_routers}
         if same and likely_neighbours(one.directors[0].address, other.directors[0].address):
             yield (

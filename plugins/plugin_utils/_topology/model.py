@@ -677,6 +677,34 @@ class Backup:
 
 
 @dataclass(frozen=True)
+class OverlayHost:
+    """Its peers reach it at ``endpoint``. The floating address arrives as ``anchor``, where that is declared."""
+
+    number: int
+    tunnel_address: str
+    endpoint: str
+    public_address: str
+    anchor: str
+
+
+@dataclass
+class Overlay:
+    """All is empty in a cluster without one. The topology holds none of the provider's credentials."""
+
+    network: str = ""
+    vip: str = ""
+    port: int = 0
+    interface: str = ""
+    hosts: dict[str, OverlayHost] = field(default_factory=dict)
+    # The addresses at which visitors arrive, the floating one first.
+    entrances: list[str] = field(default_factory=list)
+    floating_address: str = ""
+    provider: str = ""
+    # The hosts that decide where it goes, the preferred one first.
+    voters: list[str] = field(default_factory=list)
+
+
+@dataclass(frozen=True)
 class Topology:
     directors: list[Director]
     nodes: dict[str, Node]
@@ -710,6 +738,7 @@ class Topology:
     applications: dict[str, Entrance] = field(default_factory=dict)
     scheduler: Scheduler = field(default_factory=Scheduler)
     backup: Backup = field(default_factory=Backup)
+    overlay: Overlay = field(default_factory=Overlay)
     # Where nodes answer ha-web status; 0 for nowhere.
     status_port: int = 0
     # What the cluster would not survive, a sentence for each host or server.

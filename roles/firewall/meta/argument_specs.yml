@@ -12,7 +12,7 @@ argument_specs:
     options:
       ha_web_firewall:
         description:
-          - Whether the role manages a firewall at all, by default C(false). The same for all hosts.
+          - Whether the role manages a firewall at all; by default only with C(ha_web_overlay). The same for all hosts.
           - When it turns false again, the table, its unit and its file are removed.
         type: bool
       firewall_ssh_ports:

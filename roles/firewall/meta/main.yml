@@ -12,4 +12,4 @@ galaxy_info:
 dependencies:
   - role: lvs.ha_web.validate
   - role: lvs.ha_web.packages
-    when: ha_web_firewall | default(false) | bool
+    when: ha_web_firewall | default(ha_web_topology.overlay.network | default(none) is truthy) | bool

@@ -18,7 +18,8 @@ __firewall_steps:
         test "$($list 2>&1)" = "$(unshare --net sh -ec "nft --file {{ __firewall_file }}; $list")"
 __firewall_role: {name: firewall}
 
-__firewall_wanted: "{{ ha_web_firewall | default(false) | bool }}"
+__firewall_wanted: "{{ ha_web_firewall | default(ha_web_topology.overlay.network | default(none) is truthy)
+  | bool }}"
 __firewall_file: /etc/ha-web-firewall.nft
 __firewall_balances: "{{ inventory_hostname in groups['directors'] }}"
 # A director's own rules of masquerading see what IPVS sends only where that is tracked.

@@ -7,9 +7,9 @@
     __glusterfs_without: "{{ __glusterfs_plan.replaced }}"
   when: __glusterfs_leads and __glusterfs_plan.replaced | length > 0
 
-- name: Connect the hosts before a brick is replaced
+- name: Connect the hosts before a brick is replaced or added
   ansible.builtin.include_tasks: peers.yml
-  when: __glusterfs_plan.probing + __glusterfs_plan.replaced != []
+  when: __glusterfs_plan.probing + __glusterfs_plan.replaced != [] or __glusterfs_plan.growing
 
 - name: Replace hosts and bricks, and create and configure volumes
   ansible.builtin.import_tasks: commands.yml
@@ -22,6 +22,11 @@
     name: glusterd
     state: restarted
   when: __glusterfs_plan.restart and not ansible_check_mode
+
+# Two empty bricks are a quorum too.
+- name: Wait until the added bricks have all files
+  ansible.builtin.include_tasks: wait.yml
+  when: __glusterfs_leads and __glusterfs_plan.growing
 
 - name: Set owner and mode of the shares
   ansible.builtin.shell:

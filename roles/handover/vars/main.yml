@@ -45,6 +45,12 @@ __handover_own_stand_ins: "{{ __handover_stand_ins.values() | list if __handover
 __handover_table: 214
 # The DSCP that marks handed-over packets. Nothing else sends it to a VIP.
 __handover_dscp: 62
+# In an overlay the lower half of a packet's mark names its entrance.
+__handover_mark: "{{ {'set': 'meta mark set meta mark | 0x10000', 'missing': 'meta mark & 0x10000 == 0'}
+  if ha_web_topology.overlay.network
+  else {'set': 'meta mark set ' ~ __handover_dscp, 'missing': 'meta mark != ' ~ __handover_dscp} }}"
+# What becomes of a packet whose copies have been handed over.
+__handover_verdict: "{{ 'accept' if ha_web_topology.overlay.network and __handover_serves else 'drop' }}"
 # The DSCP of packets that one director has balanced to another that is also a real server.
 __handover_balanced_dscp: 61
 # Seconds for which an empty pool lets clients wait, before it refuses them.

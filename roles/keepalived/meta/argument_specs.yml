@@ -14,7 +14,8 @@ argument_specs:
           - The network interface for VRRP adverts, the VIPs and the synchronisation of connections.
           - By default the one that holds the host's own address.
         type: str
-        default: "{{ ansible_facts | lvs.ha_web.interface_with(__keepalived_address) }}"
+        default: "{{ ha_web_topology.overlay.interface
+          or ansible_facts | lvs.ha_web.interface_with(__keepalived_address) }}"
       keepalived_listen:
         description:
           - Seconds to listen for foreign adverts with one of our VRIDs, before anything is changed. The role fails if

@@ -15,7 +15,8 @@
     executable: /bin/bash
   register: __keepalived_known
 
-# A VRID that the host uses already cannot become a new conflict.
+# A VRID that the host uses already cannot become a new conflict, and an overlay has no strangers.
 - name: Check that new VRIDs are free
   ansible.builtin.include_tasks: listen_for_vrids.yml
   when: keepalived_listen | float > 0 and __keepalived_places.ids is not subset(__keepalived_known.stdout_lines)
+    and not ha_web_topology.overlay.network

@@ -35,6 +35,15 @@
   ansible.builtin.include_tasks: check_adverts.yml
   when: keepalived_standby | bool and not ansible_check_mode
 
+- name: Wait until the floating address has left
+  ansible.builtin.include_role:
+    name: lvs.ha_web.floating_address
+    tasks_from: wait
+  vars:
+    __floating_address_action: depart
+    __prepared: true
+  when: keepalived_standby | bool and not ansible_check_mode and ha_web_topology.overlay.floating_address is truthy
+
 # Connections of the last moments, of which the kernel had not told the others yet: their packets are handed over to
 # this director, which can be stopped when there are none; it waits no longer than a drain does.
 - name: Wait until no more packets are handed over to this director

@@ -16,7 +16,8 @@ argument_specs:
           - The network interface that faces the directors.
           - By default the one that holds the host's own address.
         type: str
-        default: "{{ ansible_facts | lvs.ha_web.interface_with(__realserver_self.address) }}"
+        default: "{{ ha_web_topology.overlay.interface
+          or ansible_facts | lvs.ha_web.interface_with(__realserver_self.address) }}"
       realserver_table:
         description:
           - The first routing table and rule priority that the role uses. Tunnels use this one, and each NAT gateway

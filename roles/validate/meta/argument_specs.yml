@@ -23,6 +23,28 @@ argument_specs:
           - The virtual IP address, which the clients use. The same for all hosts of a cluster.
           - Enough for one HTTP service on port 80; the address of every service that names no other.
         type: str
+      ha_web_overlay:
+        description:
+          - V(true) connects rented hosts by an encrypted network of their own, in place of both VIPs.
+          - A mapping does the same, and can set C(network) and C(port). See C(docs/rented-hosts.md).
+        type: raw
+        version_added: 0.6.0
+      ha_web_floating_address:
+        description: In an overlay, an address that the provider moves. It has C(address), C(provider) and credentials.
+        type: dict
+        version_added: 0.6.0
+      ha_web_public_address:
+        description: In an overlay, the IPv4 address at which visitors reach a host. By default its C(ansible_host).
+        type: str
+        version_added: 0.6.0
+      ha_web_anchor_address:
+        description: The address as which the floating address arrives at a host, if the provider translates it.
+        type: str
+        version_added: 0.6.0
+      ha_web_overlay_number:
+        description: A host's place in the overlay's network, 32 to 4094. By default it follows from the host's name.
+        type: int
+        version_added: 0.6.0
       ha_web_virtual_services:
         description:
           - The services, a list of mappings. The same for all hosts.
@@ -40,7 +62,7 @@ argument_specs:
         type: int
       ha_web_advert_interval:
         description:
-          - Seconds between VRRP adverts, 0.1 by default. The same for all hosts.
+          - Seconds between VRRP adverts, 0.1 by default and 1 in an overlay. The same for all hosts.
           - A failover takes a little over three of them.
         type: float
       ha_web_virtual_routers:

@@ -15,7 +15,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
-from .. import cache, debian, memory, nftables
+from .. import cache, debian, memory
 from ..report import LabError
 from ..settings import (
     CACHE,
@@ -27,6 +27,7 @@ from ..settings import (
     KERNEL_RELEASE,
     TAP_ADDRESS,
 )
+from . import modules
 
 Detail = Callable[[str], None]
 _LIBRARIES = "usr/lib/x86_64-linux-gnu"
@@ -78,7 +79,7 @@ def _kernel_in(folder: Path) -> Kernel:
 
 def kernel(detail: Detail) -> Kernel:
     """Return the kernel, unpacking it when it is not in the cache."""
-    recipe = cache.key("kernel 2", KERNEL_RELEASE, Path(nftables.__file__).read_text(encoding="utf-8"))
+    recipe = cache.key("kernel 2", KERNEL_RELEASE, Path(modules.__file__).read_text(encoding="utf-8"))
     libraries = CACHE / f"kernel-{recipe}" / _LIBRARIES
 
     def build(part: Path) -> None:
@@ -88,9 +89,9 @@ def kernel(detail: Detail) -> Kernel:
         shutil.move(part / "usr/bin/linux.uml", uml.binary)
         # It wants the C library of its own release, which lies beside it.
         run("patchelf", "--set-interpreter", libraries / "ld-linux-x86-64.so.2", "--set-rpath", libraries, uml.binary)
-        detail("building nftables for the kernel")
+        detail("building nftables and WireGuard for the kernel")
         with TemporaryDirectory(dir=memory.folder()) as work:
-            nftables.rebuild(uml.modules, KERNEL_RELEASE, Path(work))
+            modules.rebuild(uml.modules, KERNEL_RELEASE, Path(work))
 
     return _kernel_in(cache.get(CACHE, "kernel", recipe, build))
 

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from typing import NamedTuple
 
@@ -150,13 +150,13 @@ FAULTS: dict[str, Callable[[People, str], float]] = {
 }
 
 
-def inject(people: People, name: str, host: str) -> Result:
+def inject(people: People, name: str, host: str, faults: Mapping[str, Callable[[People, str], float]] = FAULTS) -> Result:
     """Break a whole cluster, and wait until it is whole again and serves.
 
     The requests of that time have ended by then, so the next fault cannot hit them.
     """
     began = people.judged_until
-    at = FAULTS[name](people, host)
+    at = faults[name](people, host)
     wait_until_whole(people.cluster)
     whole = people.judged_until = now(people.cluster)
     people.wait_until_served(whole, kinds=people.quick)

@@ -10,9 +10,10 @@
     people.py fill ADDRESS TIMES         so many posts and uploads; prints the editor's cookies and the uploads
     people.py login ADDRESS              prints the editor's cookies and nonce
     people.py uploads ADDRESS LOGIN TIMES AT-ONCE   with what login has printed; prints the uploads
+    people.py large ADDRESS BYTES        uploads so many, downloads them, and prints the upload
     people.py again ADDRESS PRINTED      with what fill has printed: is still logged in, and gets all uploads
 
-The editor logs in once. Requests do not wait for each other.
+ADDRESS may begin with https://. The editor logs in once. Requests do not wait for each other.
 """
 
 from __future__ import annotations
@@ -24,6 +25,8 @@ import json
 import os
 import re
 import signal
+import socket
+import ssl
 import sys
 import threading
 import time
@@ -32,6 +35,7 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 
 SITE, USER, PASSWORD = "blog.example.test", "editor", "the lab's editor"
+ROOTS = "/root/pebble/roots.pem"
 PATIENCE_S = 60
 # So many seconds' worth of requests may wait at once. More would bury a site whose hosts share one processor.
 WAITING_S = 10
@@ -52,9 +56,12 @@ class Browser:
         self.nonce = ""
 
     def ask(self, path: str, body: bytes | None = None, headers: dict[str, str] | None = None) -> bytes:
-        connection = http.client.HTTPConnection(self._address, timeout=PATIENCE_S)
+        connection = http.client.HTTPConnection(self._address.removeprefix("https://"), timeout=PATIENCE_S)
         cookies = "; ".join(f"{name}={value}" for name, value in dict(self.cookies).items())
         try:
+            if self._address.startswith("https://"):
+                plain = socket.create_connection((connection.host, 443), PATIENCE_S)
+                connection.sock = ssl.create_default_context(cafile=ROOTS).wrap_socket(plain, server_hostname=self._site)
             connection.request(
                 "POST" if body else "GET", path, body, {"Host": self._site, "Cookie": cookies, **(headers or {})}
             )
@@ -85,9 +92,9 @@ class Browser:
         self._rest("posts", content, {"Content-Type": "application/json"})
         return title
 
-    def upload(self, name: str) -> str:
+    def upload(self, name: str, size: int = 200_000) -> str:
         """Return its path and its digest. It is an archive: a thumbnail would double the work."""
-        content = b"PK\5\6" + bytes(18) + os.urandom(200_000)
+        content = b"PK\5\6" + bytes(18) + os.urandom(size)
         kind = {"Content-Type": "application/zip", "Content-Disposition": f"attachment; filename={name}.zip"}
         path = urllib.parse.urlsplit(self._rest("media", content, kind)["source_url"]).path
         return f"{path} {hashlib.sha256(content).hexdigest()}"
@@ -193,6 +200,13 @@ def uploads(address: str, printed: str, times: str, at_once: str) -> None:
         print(*pool.map(editor.upload, [os.urandom(8).hex() for _one in range(int(times))]), sep="\n")
 
 
+def large(address: str, size: str) -> None:
+    editor = Browser(address)
+    editor.log_in()
+    editor.download(upload := editor.upload("large", int(size)))
+    print(upload)
+
+
 def again(address: str, printed: str) -> None:
     editor, known = Browser(address), json.loads(printed)
     editor.cookies = known["cookies"]
@@ -202,5 +216,5 @@ def again(address: str, printed: str) -> None:
 
 
 if __name__ == "__main__":
-    commands: tuple[Callable[..., None], ...] = (install, first, use, count, queue, fill, login, uploads, again)
+    commands: tuple[Callable[..., None], ...] = (install, first, use, count, queue, fill, login, uploads, large, again)
     {one.__name__: one for one in commands}[sys.argv[1]](*sys.argv[2:])

@@ -46,14 +46,19 @@ class Request(NamedTuple):
     error: str
 
 
+def address(cluster: Cluster) -> str:
+    """Return where people.py finds the site. The lab's rented hosts have HTTPS."""
+    return f"https://{cluster.entrance}" if cluster.topology["overlay"]["network"] else cluster.vip
+
+
 def install(cluster: Cluster) -> str:
     """Make the site; return path and digest of an upload."""
-    return cluster.python(cluster.client, PROGRAM, "install", cluster.vip).strip()
+    return cluster.python(cluster.client, PROGRAM, "install", address(cluster)).strip()
 
 
 def first_upload(cluster: Cluster, site: str) -> str:
     """Return the same of a site that is installed."""
-    return cluster.python(cluster.client, PROGRAM, "first", cluster.vip, site).strip()
+    return cluster.python(cluster.client, PROGRAM, "first", address(cluster), site).strip()
 
 
 class People:
@@ -69,7 +74,7 @@ class People:
         self.judged_until = 0.0
         self._under_way: set[float] = set()
         self._name = uuid.uuid4().hex[:12]
-        arguments = ("use", cluster.vip, upload, self._name, json.dumps(habits))
+        arguments = ("use", address(cluster), upload, self._name, json.dumps(habits))
         self._program = NodeProgram(cluster, cluster.client, PROGRAM, arguments, self._take)
 
     def _take(self, line: str) -> None:

@@ -29,7 +29,9 @@ def databases_have_a_cluster(declared: Declaration) -> Iterator[Problem]:
         yield Problem(
             names(needing) if needing else ARBITRATOR,
             "the cluster has no database.",
-            f"Put one host or three into the group database, and set {VIP} to a free address of their network.",
+            "Put one host or three into the group database."
+            if declared.overlay.network
+            else f"Put one host or three into the group database, and set {VIP} to a free address of their network.",
         )
 
 

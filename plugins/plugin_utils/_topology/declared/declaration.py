@@ -13,7 +13,7 @@ from typing import Any
 from ....module_utils._application.model import Application
 from ..._backup.declaration import Declared as DeclaredBackup
 from ..database.declared import DeclaredDatabase
-from ..model import FailoverMail, LvsTimeouts, NotifyFifo, Script, SyncDaemon, TrackFile, TrackProcess, Vip, family
+from ..model import FailoverMail, LvsTimeouts, NotifyFifo, Overlay, Script, SyncDaemon, TrackFile, TrackProcess, Vip, family
 from ..storage.declared import DeclaredShare
 from ..tiers import TIERS
 from .routers import DeclaredRouter, DeclaredSyncGroup, interface_address
@@ -79,6 +79,7 @@ class Declaration:
     share_root: str = ""
     shares: list[DeclaredShare] = field(default_factory=list)
     database: DeclaredDatabase = field(default_factory=DeclaredDatabase)
+    overlay: Overlay = field(default_factory=Overlay)
     # Of the opcode cache's control page; 0 where there is none.
     eaccelerator_port: int = 0
     # The Graphic Monitor: the hosts that have its page; management addresses that differ from the others.

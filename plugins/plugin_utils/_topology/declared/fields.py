@@ -13,6 +13,7 @@ from ..._fields import FILE, Entry, Problems, paired, quote_name
 from ..model import Hook
 
 VRIDS = (1, 255)
+RENTED = "For rented hosts, set ha_web_overlay: true in place of the VIPs."
 # VRRP keeps 255 for a router that owns the address, and 0 for one that resigns.
 PRIORITIES = (1, 254)
 ADVERT_INTERVALS = (0.01, 40.95)

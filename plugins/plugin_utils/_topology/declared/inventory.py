@@ -23,7 +23,7 @@ from ..._vault import undecryptable
 from ..model import LvsTimeouts, Vip, family
 from ..tiers import INVENTORY_GROUPS
 from .declaration import DEFAULT_MONITOR_PORT, Declaration, by_rank
-from .fields import PRIORITIES, VRIDS, names, raw_lines
+from .fields import PRIORITIES, RENTED, VRIDS, names, raw_lines
 from .hosts import Hosts
 from .lvs_timeouts import read_lvs_timeouts
 from .mail import read_mail
@@ -98,7 +98,7 @@ class Reader:
         self._members: list[str] = []
         self._tier_routers: list[tuple[str, Entry]] = []
         self._vrid, self._interval = DEFAULT_VRID, DEFAULT_ADVERT_INTERVAL
-        self._known_address = replace(inventory, read=self._read).address
+        self._known_address = replace(inventory, read=self.own).address
         self.hosts = Hosts(inventory.groups, self._known_address)
 
     def declaration(self, tiers: Sequence[Callable[[Reader, Declaration], None]]) -> Declaration:
@@ -157,7 +157,8 @@ class Reader:
         ]
         return unreadable + self.found.found
 
-    def _read(self, host: str, variable: str) -> Any:
+    def own(self, host: str, variable: str) -> Any:
+        """The value of a host's variable; None, and reported, if its template fails."""
         try:
             return self.inventory.read(host, variable)
         except UnreadableError as error:
@@ -174,7 +175,7 @@ class Reader:
         groups = self.inventory.groups
         hosts = self._members if hosts is None else hosts
         asked = hosts if hosts and groups.get("directors") else groups.get("all", ())
-        found = [(host, value) for host in asked if (value := self._read(host, variable)) is not None]
+        found = [(host, value) for host in asked if (value := self.own(host, variable)) is not None]
         if not found:
             return None
         first_host, first = found[0]
@@ -195,7 +196,7 @@ class Reader:
         return self.found.integer(variable, "", self.shared(variable, hosts), allowed, default)
 
     def _priority(self, name: str, place: int) -> int:
-        value = self._read(name, "keepalived_priority")
+        value = self.own(name, "keepalived_priority")
         return self.found.integer(name, "keepalived_priority", value, PRIORITIES, by_rank(place))
 
     def _addresses(self, declared: Declaration) -> None:
@@ -210,8 +211,8 @@ class Reader:
                 continue
             if first := self._address(name):
                 declared.addresses[name] = first
-            second = self._read(name, "ha_web_address6")
-            declared.written[name] = [one for one in (self._read(name, "ha_web_address"), second) if ip(one)]
+            second = self.own(name, "ha_web_address6")
+            declared.written[name] = [one for one in (self.own(name, "ha_web_address"), second) if ip(one)]
             if second is not None and (address := self._second_address(name, second, first)):
                 declared.second_addresses[name] = address
             if management := self._management_address(name):
@@ -224,7 +225,7 @@ class Reader:
             )
 
     def _address(self, name: str) -> str:
-        address, stated = self._known_address(name), self._read(name, "ha_web_address")
+        address, stated = self._known_address(name), self.own(name, "ha_web_address")
         if not address and stated is not None:
             self.found.add(name, f"ha_web_address {quote(stated)} is not an IP address.", address_remedy(stated))
         elif not address and not self.inventory.has(name, "ha_web_address"):
@@ -243,7 +244,7 @@ class Reader:
         self._members = list(dict.fromkeys(others + declared.monitors))
 
     def _management_address(self, name: str) -> str:
-        value = self._read(name, "ha_web_management_address")
+        value = self.own(name, "ha_web_management_address")
         if value is not None and not ip(value):
             self.found.add(
                 name, f"ha_web_management_address {quote(value)} is not an IP address.", address_remedy(value)
@@ -286,7 +287,7 @@ class Reader:
                     f"is set for {names(others)}, and for no director."
                     if others
                     else "not set, and there is no ha_web_virtual_services either.",
-                    "Set ha_web_vip to the address the clients use, in the variables of the group all.",
+                    f"Set ha_web_vip to the address the clients use, in the variables of the group all. {RENTED}",
                 )
             if any(variable == "ha_web_virtual_services" for variable, _reason in self._unreadable):
                 return []

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ..declared.declaration import Declaration
-from ..declared.fields import names
+from ..declared.fields import RENTED, names
 from ..declared.networks import Networks
 from ..declared.protocols import HTTPS, NOT_HTTP, SMTP
 from ..declared.services import DeclaredService
@@ -17,6 +17,13 @@ _WEIGHTED = {"rr": "wrr", "lc": "wlc"}
 _STEADY = ("sh", "mh", "fo")
 _DEAF = {"http": {*NOT_HTTP}, "https": {80, *NOT_HTTP}, "smtp": {80, HTTPS, *NOT_HTTP} - {*SMTP}}
 _PREFIX = "If it is one network, write ha_web_vip or a director's ha_web_address with its prefix length."
+
+
+def seem_rented(declared: Declaration) -> bool:
+    """Whether the directors of a virtual router seem to be in different networks."""
+    networks = Networks(declared)
+    senders = ([declared.sender(router, name) for name in router.hosts] for router in declared.director_routers)
+    return any(not networks.neighbours(first, other) for first, *others in senders for other in others)
 
 
 def warnings(declared: Declaration) -> Iterator[str]:
@@ -52,7 +59,7 @@ def _of_routers(declared: Declaration, networks: Networks) -> Iterator[str]:
         if apart := [f"{name} ({its})" for name, its in others if not networks.neighbours(address, its)]:
             yield (
                 f"{names(apart)}: probably not in the network of {first} ({address}), and a VIP moves only within one. "
-                f"Set ha_web_address to addresses of one network. {_PREFIX}"
+                f"Set ha_web_address to addresses of one network. {_PREFIX} {RENTED}"
             )
 
 
@@ -118,4 +125,7 @@ def notes(declared: Declaration) -> Iterator[str]:
         networks = Networks(declared)
         vips = dict.fromkeys(address for service in declared.services for address in service.addresses()[:1])
         if far := [vip for vip in vips if not networks.reach(vip)]:
-            yield f"the directors' network seems not to have {names(far)}. Route it there, or set keepalived_interface."
+            yield (
+                f"the directors' network seems not to have {names(far)}. Route it there, or set keepalived_interface. "
+                f"{RENTED}"
+            )

@@ -98,9 +98,12 @@ def sync_groups(declared: Declaration) -> list[SyncGroup]:
 
 
 def sync_daemon(declared: Declaration, routers: list[VirtualRouter], groups: list[SyncGroup]) -> SyncDaemon:
-    """It follows the router all others stay with; where they part, every director both sends and receives."""
+    """It follows the router all others stay with; where they part, every director both sends and receives.
+
+    So does every entrance of an overlay.
+    """
     together = len(routers) == 1 or any(set(group.routers) == {one.name for one in routers} for group in groups)
-    return replace(declared.sync_daemon, router=routers[0].name if together else "")
+    return replace(declared.sync_daemon, router=routers[0].name if together and not declared.overlay.network else "")
 
 
 def bfd_session(declared: Declaration, session: DeclaredBfd) -> Bfd:

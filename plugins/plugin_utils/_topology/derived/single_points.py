@@ -41,6 +41,8 @@ def _servers(declared: Declaration) -> Iterator[tuple[str, str]]:
 def _data(declared: Declaration) -> Iterator[tuple[str, str]]:
     if len(declared.database.members) == 1:
         yield declared.database.members[0], "database"
+    if len(hosts := declared.groups["replicated_storage"]) == 1:
+        yield hosts[0], "storage"
     for host in declared.groups["storage"]:
         if shares := [one.name for one in declared.shares if one.exported and one.server == host]:
             yield host, f"storage of {names(shares)}"

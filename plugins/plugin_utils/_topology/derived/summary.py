@@ -4,10 +4,10 @@
 
 from __future__ import annotations
 
-from ..model import Bounds, VirtualRouter, VirtualService, endpoint
+from ..model import VirtualRouter, VirtualService, endpoint
 
 
-def summary(services: list[VirtualService], bounds: Bounds) -> list[str]:
+def summary(services: list[VirtualService], failover: str) -> list[str]:
     rows = [
         (
             service.name,
@@ -15,7 +15,7 @@ def summary(services: list[VirtualService], bounds: Bounds) -> list[str]:
             f"{service.forwarding.upper()} {service.scheduler}",
             " ".join(server.name for server in service.real_servers),
             f"check {service.check.type} {service.check.path}".rstrip(),
-            f"failover bound {bounds.failover_s:.2f} s",
+            failover,
             _ejection(service),
             _answers(service),
         )

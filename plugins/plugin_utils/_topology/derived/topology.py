@@ -16,7 +16,7 @@ from .handover import handover
 from .nodes import all_nodes
 from .openings import OpenPorts, openings
 from .pages import pages
-from .remarks import notes, warnings
+from .remarks import notes, seem_rented, warnings
 from .routers import bfd_session, sync_daemon, sync_groups, virtual_router
 from .services import virtual_service
 from .summary import router_summary, summary
@@ -66,7 +66,7 @@ def derive(declared: Declaration, tiers: Sequence[OpenPorts]) -> Topology:
         blocks=declared.blocks,
         bounds=bounds,
         summary=[
-            *summary(services, bounds),
+            *summary(services, _failover(declared, bounds)),
             *router_summary([one for one in routers if one.own_hosts or not services]),
             *(f"note: {words}" for words in notes(declared)),
         ],
@@ -74,10 +74,19 @@ def derive(declared: Declaration, tiers: Sequence[OpenPorts]) -> Topology:
         tiers=list(TIERS.values()),
         groups=_groups(declared),
         applications=dict(entrances(declared, offered)),
+        overlay=declared.overlay,
     )
     # What a node must know follows from all the rest.
     topology.nodes.update(all_nodes(declared, topology, offered, openings(declared, topology, offered, tiers)))
     return topology
+
+
+def _failover(declared: Declaration, bounds: Bounds) -> str:
+    """VRRP's bound holds only where visitors follow the VIP."""
+    if declared.overlay.network:
+        by = "the floating address" if declared.overlay.floating_address else "your balancer or DNS"
+        return f"failover by {by}" if len(declared.directors) > 1 else "no failover"
+    return "no failover between networks" if seem_rented(declared) else f"failover bound {bounds.failover_s:.2f} s"
 
 
 def _spoken_to(declared: Declaration, service: DeclaredService) -> list[str]:

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 
 from ....module_utils._problems import Problem
 from ..declared.declaration import Declaration
-from ..declared.fields import names
+from ..declared.fields import RENTED, names
 from ..declared.networks import Networks
 from .findings import shared_values
 
@@ -59,7 +59,7 @@ def direct_routing_crosses_no_router(declared: Declaration) -> Iterator[Problem]
             names(routed),
             f"not in the directors' network {names(sorted(set(map(str, networks.own))))}, "
             "and direct routing crosses no router.",
-            "Write forwarding: tun in their services, or set ha_web_address to addresses of one network.",
+            f"Write forwarding: tun in their services, or set ha_web_address to addresses of one network. {RENTED}",
         )
 
 
@@ -96,7 +96,9 @@ def node_addresses_differ(declared: Declaration) -> Iterator[Problem]:
         yield Problem(names(local), "no other node can reach an address of the loopback.", remedy)
     for address, holders in shared_values(held):
         remedy = "Give each host its own ha_web_address."
-        if len({name in declared.directors for name in holders}) > 1:
+        if declared.overlay.network:
+            remedy = "It follows from their names. Rename the new host, or set its ha_web_overlay_number."
+        elif len({name in declared.directors for name in holders}) > 1:
             remedy += " A machine that balances and serves has one name, in both groups."
         yield Problem(names(holders), f"have the same address {address}.", remedy)
 
@@ -118,7 +120,7 @@ def vip_is_no_node_address(declared: Declaration) -> Iterator[Problem]:
             yield Problem(
                 where,
                 f"address {address} is the address of {holder[address]}.",
-                "Choose a free address of the same network: VRRP moves it between the directors.",
+                f"Choose a free address of the same network: VRRP moves it between the directors. {RENTED}",
             )
 
 

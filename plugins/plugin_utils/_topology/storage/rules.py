@@ -29,17 +29,17 @@ def storage_hosts_have_nothing_else_to_do(declared: Declaration) -> Iterator[Pro
     ):
         for name in declared.groups[group]:
             if name in declared.groups["storage"]:
-                remedy = f"Use separate hosts: {why} Or put three hosts into the group {REPLICATED} instead."
+                remedy = f"Use separate hosts: {why} Or put one host or three into the group {REPLICATED} instead."
                 yield Problem(name, f"is in both groups, {group} and storage.", remedy)
 
 
-def replicated_storage_has_three_hosts(declared: Declaration) -> Iterator[Problem]:
+def replicated_storage_has_one_host_or_three(declared: Declaration) -> Iterator[Problem]:
     hosts = declared.groups[REPLICATED]
-    if len(hosts) != COPIES and (hosts or any(share.replicated for share in declared.shares)):
+    if len(hosts) not in (1, COPIES) and (hosts or any(share.replicated for share in declared.shares)):
         yield Problem(
             f"group {REPLICATED}",
             f"has {names(hosts) if hosts else 'no host'}, and each file has three copies.",
-            "Put exactly three hosts into it. They may be web servers; all others mount from them.",
+            "Put three hosts into it, or one to begin with. They may be web servers; all others mount from them.",
         )
     for host in hosts:
         if host in declared.retired:

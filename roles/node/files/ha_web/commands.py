@@ -9,10 +9,11 @@ import sys
 
 _USAGE = """usage: ha-web COMMAND [--help]
 
-  status   show the whole cluster, and what to do about its faults
-  logs     show or follow this host's logs of an application or a tier
-  backup   list, make and prove backups
-  acme     show and order certificates"""
+  status             show the whole cluster, and what to do about its faults
+  logs               show or follow this host's logs of an application or a tier
+  backup             list, make and prove backups
+  acme               show and order certificates
+  floating-address   ask the provider where it is, or take it"""
 
 # Each is a script, or a module whose main takes the arguments.
 COMMANDS = {
@@ -20,6 +21,7 @@ COMMANDS = {
     "logs": "logs.command",
     "backup": "backup",
     "acme": "acme.commands",
+    "floating-address": "floating_address.commands",
     # Internal. Most have the name of their unit.
     "cache-lock": "web.cache_lock",
     "certificates": "exporter.certificates",
@@ -39,6 +41,8 @@ COMMANDS = {
     "monitor-mail": "monitor.mailer",
     "nat": "network/nat.sh",
     "notify": "exporter.notify",
+    "overlay": "network/overlay.sh",
+    "overlay-key": "network/overlay_key.sh",
     "purge": "scheduler.purge",
     "queue": "web.request_queue",
     "report": "status.report",

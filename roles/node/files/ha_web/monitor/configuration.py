@@ -116,6 +116,7 @@ class Configuration:
     prometheus: str
     secret: bytes = field(repr=False)
     database_vip: str = ""
+    floating_address: str = ""
     volumes: tuple[str, ...] = ()  # of replicated storage
     single_points: dict[str, str] = field(default_factory=dict)  # a sentence by host
     mail: Mail | None = None
@@ -179,6 +180,7 @@ def build(data: dict[str, Any], secret: str) -> Configuration:
         ports=dict(data["web_ports"]),
         secret=secret.encode(),
         database_vip=data.get("database_vip", ""),
+        floating_address=data.get("floating_address", ""),
         volumes=tuple(data.get("volumes", ())),
         single_points=dict(data.get("single_points", {})),
         scheduler=bool(data.get("scheduler")),

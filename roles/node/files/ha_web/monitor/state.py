@@ -15,6 +15,7 @@ from .figures import Figures
 from .findings import findings, verdict
 from .findings.causes import causes
 from .findings.model import Situation
+from .floating_address import floating_address
 from .single_points import single_points
 from .view import (
     MOUNT_LIMIT,
@@ -88,6 +89,7 @@ def situation(configuration: Configuration, scrapes: Scrapes, now: float) -> Sit
     schedulers = tasks.servers(configuration, scrapes)
     answer |= {"tasks": tasks.tasks(schedulers), "workers": tasks.workers(schedulers)}
     answer["backups"] = backups(configuration, scrapes, now)
+    answer["floating_address"] = floating_address(configuration, scrapes)
     return Situation(configuration, scrapes, found, cluster, replicas, served, answer)
 
 

@@ -9,7 +9,7 @@ set -u
 export SYSTEMD_LOG_TARGET=console
 
 units='ha-web-firewall.service ha-web-handover.service ha-web-nat@*.service ha-web-tunnel@*.service ha-web-vip@*.service
-    ha-web-database-filter.service ha-web-glusterfs-filter.service'
+    ha-web-database-filter.service ha-web-glusterfs-filter.service ha-web-overlay.service'
 networks=/run/systemd/network
 daemon=/run/systemd/networkd.conf.d/ha-web.conf
 
@@ -45,6 +45,8 @@ in_force() {
     firewall) nft list table inet ha_web ;;
     *-filter) nft list table inet "ha_web_${kind%-filter}" ;;
     vip@*) ip -oneline address show dev lo to "$one" | grep . ;;
+    # A rehearsal takes it down on purpose.
+    overlay) "${0%/*}/overlay.sh" status || systemctl is-active ha-web-rehearsal-down ;;
     # The unit of an earlier release has no settings.
     *) [ ! -e "/etc/ha-web/$script.conf" ] || "${0%/*}/$script.sh" status "$one" ;;
     esac >/dev/null 2>&1

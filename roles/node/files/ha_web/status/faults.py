@@ -22,6 +22,8 @@ _COMMANDS = {
     "ha-web logs database": "no_writer two_writers database_degraded database_stale database_lag",
     "ha-web logs storage": "storage_degraded storage_no_quorum storage_stale storage_gone",
     "gluster volume list | xargs -I % gluster volume heal % info": "storage_unhealed",
+    "ha-web floating-address where": "floating_address_api floating_address_astray",
+    "systemctl restart ha-web-floating-address": "floating_address_stale",
     "df -h": "storage_filling disk_full",
     "journalctl -k -p warning": "read_only",
     "timedatectl": "clock_wrong",

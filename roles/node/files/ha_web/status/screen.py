@@ -22,6 +22,7 @@ def screen(summary: Summary, everything: bool = False) -> Iterator[str]:
         "VIPs": _alike(
             {vip: f"on {' and '.join(hosts) or 'no host that answers'}" for vip, hosts in summary["vips"].items()}
         ),
+        "floating IP": [_floating(one)] if (one := summary["floating_address"]) else [],
         "pool": _alike({name: _by_state(servers) for name, servers in summary["pool"].items()}),
         "database": list(_database(summary["database"])) if summary["database"] else [],
         "storage": list(_storage(summary["storage"])),
@@ -67,6 +68,12 @@ def _alike(rows: Mapping[str, str]) -> list[str]:
 
 def _date(moment: float) -> str:
     return time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(moment))
+
+
+def _floating(one: Summary) -> str:
+    if not one["holder"]:
+        return f"{one['address']}: not known"
+    return f"{one['address']}: on {one['holder']}, as the provider said at {_date(one['read_at'])}"
 
 
 def _database(one: Summary) -> Iterator[str]:

@@ -30,6 +30,7 @@ def summary(settings: Settings, scrapes: Scrapes, now: float) -> dict[str, Any]:
             vip: [x for x in hosts if reports[x].one("ha_web_holds", vip=vip)]
             for vip, hosts in settings["vips"].items()
         },
+        "floating_address": known.state["floating_address"],
         "pool": {one["name"]: {x["name"]: _server(x) for x in one["servers"]} for one in known.state["services"]},
         "database": _database(known, reports),
         "storage": {

@@ -107,7 +107,7 @@ class Volume:
         up = bool(brick_pids(self._name))
         self._keep_running(_BRICK, up or info["status"] != "1" or not (brick / ".glusterfs").is_dir())
         # One daemon heals all volumes. It may drop one whose brick is replaced, and then has no PID file for it.
-        heals = bool(running(f"shd/{self._name}", b"glustershd"))
+        heals = info.get("count") == "1" or bool(running(f"shd/{self._name}", b"glustershd"))
         self._keep_running(_HEALER, heals or not up or info.get("cluster.self-heal-daemon", "").lower() in _OFF)
         self._follow_healing(pending(brick))
         disk = os.statvfs(brick if brick.exists() else brick.parent)

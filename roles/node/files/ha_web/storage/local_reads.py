@@ -182,7 +182,8 @@ def judge(pool: Pool, share: Share, leases: Leases, mounts: Sequence[str]) -> tu
         brick = pool.brick(share.volume, pool.address)[0]
     except OSError:
         return "", "it has no brick here"
-    reason = leases.objection(brick) or ("its .htaccess may protect files" if protects(f"{brick}/.htaccess") else "")
+    behind = leases.objection(brick) if len(pool.addresses) > 1 else ""
+    reason = behind or ("its .htaccess may protect files" if protects(f"{brick}/.htaccess") else "")
     return "" if reason else brick, reason
 
 

@@ -21,6 +21,8 @@ _RULES: Mapping[str, Sequence[tuple[Callable[[Iterable[bool]], bool], Sequence[s
     "vip_twice": [(any, ["two_masters", "vip_without_master"])],
     "tables_differ": [(any, ["keepalived_down"])],
     "weight_drift": [(any, ["tables_differ"])],
+    "floating_address_astray": [(all, [_HOST])],
+    "floating_address_stale": [(all, _DISK)],
     "stale": [(all, _DISK)],
     "unit_down": [(all, _DISK)],
     "no_writer": [(all, [_HOST, *_DISK])],

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""nftables for the embedded engine's kernel.
+"""nftables and WireGuard for the embedded engine's kernel.
 
-Debian builds User-Mode Linux with nftables for bridges alone, and the nodes need it for packets.
+Debian builds User-Mode Linux without WireGuard, and with nftables for bridges alone.
 The modules concerned are built again from Debian's source of that kernel, with its own
 configuration and the missing families turned on; the kernel itself stays as it is.
 """
@@ -16,8 +16,8 @@ import subprocess
 from collections.abc import Mapping
 from pathlib import Path
 
-from . import debian
-from .report import LabError
+from .. import debian
+from ..report import LabError
 
 _MORE = """
 # CONFIG_LOCALVERSION_AUTO is not set
@@ -29,8 +29,9 @@ CONFIG_NFT_NAT=m
 CONFIG_NFT_DUP_IPV4=m
 CONFIG_NFT_DUP_IPV6=m
 CONFIG_NFT_FIB_IPV4=m
+CONFIG_WIREGUARD=m
 """
-# All whose code depends on the families that are turned on.
+# All whose code depends on the families that are turned on, and WireGuard with its ciphers.
 _REBUILT = {
     "net/netfilter": (
         "nf_tables",
@@ -47,10 +48,13 @@ _REBUILT = {
     ),
     "net/ipv4/netfilter": ("nft_dup_ipv4", "nft_fib_ipv4", "nft_reject_ipv4"),
     "net/ipv6/netfilter": ("nft_dup_ipv6", "nft_reject_ipv6"),
+    "drivers/net/wireguard": ("wireguard",),
+    "lib/crypto": ("libcurve25519", "libchacha20poly1305"),
 }
 # Of two gigabytes: code that modules of the network do not see. Kconfig reads every folder's own Kconfig.
 _UNREAD = (
-    *(f"{folder}/*.[ch]" for folder in ("drivers", "fs", "sound", "samples", "mm", "crypto")),
+    *(f"{folder}/*.[ch]" for folder in ("fs", "sound", "samples", "mm", "crypto")),
+    *(f"drivers/{folder}*.[ch]" for folder in ("[!n]", "n[!e]", "net/[!w]", "net/wireless")),
     *(f"arch/[!ux]*/*.{kind}" for kind in ("[chS]", "dts*")),
     "tools/perf/*",
     "tools/testing/*",
@@ -60,7 +64,7 @@ _CONFIG_BEGINS, _CONFIG_ENDS = b"IKCFG_ST", b"IKCFG_ED"
 
 
 def rebuild(modules: Path, release: str, work: Path) -> None:
-    """Put nftables' modules with all families into a kernel's folder of modules.
+    """Put WireGuard, and nftables with all families, into a kernel's folder of modules.
 
     Args:
         modules: the folder, named as the kernel's version.
@@ -85,6 +89,7 @@ def rebuild(modules: Path, release: str, work: Path) -> None:
     _make(source, version, "modules_prepare")
     for folder, names in _REBUILT.items():
         _make(source, version, f"M={folder}", *(f"{name}.ko" for name in names))
+        (modules / "kernel" / folder).mkdir(exist_ok=True)
         for name in names:
             built = source / folder / f"{name}.ko"
             _run(["strip", "--strip-debug", built])

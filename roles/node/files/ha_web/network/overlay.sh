@@ -1,0 +1,97 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+# ha-web overlay start|stop|status
+# shellcheck disable=SC2154 # the settings assign variables
+set -eu
+shopt -s nullglob
+# shellcheck source=/dev/null
+. /etc/ha-web/overlay.conf
+# Of the rules that send replies to their entrance. Each peer has a table: this number, and its own.
+priority=213 tables=2130000
+everybody=00:00:00:00:00:00
+# An entrance forwards the servers' replies, which come from the VIP that it has too.
+parameters=(forwarding=1 accept_local=1 rp_filter=2)
+
+mac() { printf '02:68:77:00:%02x:%02x' $(($1 >> 8)) $(($1 & 255)); }
+
+# Each line has: number, key, endpoint, address in WireGuard, address.
+peers() {
+    for file in "$keys"/*.peer; do
+        file=${file##*/}
+        echo "${file%.peer} $(<"$keys/$file")"
+    done
+}
+
+devices() {
+    [ -e "/sys/class/net/$tunnel" ] || ip link add "$tunnel" type wireguard
+    wg set "$tunnel" listen-port "$port" private-key "$keys/private.key"
+    ip address replace "$tunnel_address/$prefix" dev "$tunnel"
+    ip link set "$tunnel" mtu 1440 up
+    # With gbp a packet keeps its mark from host to host.
+    [ -e "/sys/class/net/$interface" ] || ip link add "$interface" address "$(mac "$number")" \
+        type vxlan id 1 local "$tunnel_address" dstport "$vxlan_port" nolearning gbp
+    for one in "${parameters[@]}"; do echo "${one#*=}" >"/proc/sys/net/ipv4/conf/$interface/${one%=*}"; done
+    ip address replace "$address/$prefix" dev "$interface"
+    ip link set "$interface" mtu "$mtu" up
+}
+
+add_peer() {
+    local table=$((tables + $1))
+    wg set "$tunnel" peer "$2" endpoint "$3:$port" allowed-ips "$4/32" persistent-keepalive 25
+    bridge fdb append $everybody dev "$interface" dst "$4"
+    bridge fdb replace "$(mac "$1")" dev "$interface" dst "$4"
+    ip route replace default via "$5" dev "$interface" table $table
+    ip rule list priority $priority | grep -qw $table ||
+        ip rule add priority $priority from "$vip" fwmark "$1/$host_mask" lookup $table
+}
+
+# Removes the rules of all but these peers.
+remove_rules() {
+    ip rule list priority $priority | grep -oP "from $vip .* lookup \K\d+" | while read -r table; do
+        [[ $'\n'$1 == *$'\n'"$((table - tables)) "* ]] && continue
+        ip rule delete priority $priority lookup "$table"
+        ip route flush table "$table" 2>/dev/null || :
+    done
+}
+
+# Also a reload, which leaves in place what stays.
+start() {
+    nft --file /etc/ha-web/overlay.nft
+    devices
+    peers | while read -ra peer; do add_peer "${peer[@]}"; done
+    known=$(peers)
+    # A key without addresses may be a peer's next one.
+    wg show "$tunnel" allowed-ips | while read -r key addresses; do
+        [[ $known == *" $key "* ]] || { [ "$addresses" = '(none)' ] && renewing; } || wg set "$tunnel" peer "$key" remove
+    done
+    bridge fdb show dev "$interface" | grep ' dst ' | while read -r card _ to _; do
+        [[ $known == *" $to "* ]] || bridge fdb delete "$card" dev "$interface" dst "$to"
+    done
+    remove_rules "$known"
+}
+
+renewing() { [ -e /run/ha-web-overlay-key ]; }
+
+stop() {
+    remove_rules ''
+    for device in "$interface" "$tunnel"; do [ ! -e "/sys/class/net/$device" ] || ip link delete "$device"; done
+    nft 'table inet ha_web_overlay; delete table inet ha_web_overlay'
+}
+
+status() {
+    nft list chain inet ha_web_overlay enter | grep -q drop
+    [ "$(wg show "$tunnel" public-key) $(wg show "$tunnel" listen-port)" = "$(wg pubkey <"$keys/private.key") $port" ]
+    [ "$(<"/sys/class/net/$interface/mtu")" = "$mtu" ]
+    for one in "${parameters[@]}"; do [ "$(<"/proc/sys/net/ipv4/conf/$interface/${one%=*}")" = "${one#*=}" ]; done
+    routes=$(ip -4 route show table all) rules=$(ip rule list priority $priority)
+    allowed=$(wg show "$tunnel" allowed-ips) cards=$(bridge fdb show dev "$interface")
+    [[ $routes == *"/$prefix dev $tunnel "* && $routes == *"/$prefix dev $interface "* ]]
+    [ "$(grep -c /32 <<<"$allowed")" = "$(peers | wc -l)" ]
+    peers | while read -r peer key _ to via; do
+        [[ $allowed == *"$key"$'\t'"$to/32"* && $cards == *"$everybody dst $to "* ]]
+        [[ $routes == *"via $via dev $interface table $((tables + peer))"* && $rules == *" $((tables + peer))"* ]]
+    done
+}
+
+"$1"
