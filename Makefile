@@ -6,7 +6,8 @@ SHELL := /bin/bash
 .PHONY: help venv up wordpress proof kills rehearse status shell down engine-up engine-down engine-status \
         readmes docs lint unit page-test sanity ee-test engine-test integration database-test \
         bench bench-ipvs bench-topology bench-faults bench-web bench-balancer bench-php bench-pages bench-backup \
-        bench-visits bench-idle release-check molecule molecule-all again soak test jobs newcomer release clean-cache
+        bench-visits bench-overlay bench-idle release-check molecule molecule-all \
+        again soak test jobs newcomer release clean-cache
 LAB := PYTHONPATH=tests .venv/bin/python -m lab
 # Those tests also look at pages in a browser.
 molecule molecule-all again soak release-check page-test test: export HA_WEB_TESTS := 1
@@ -140,6 +141,9 @@ bench-pages: venv ## WordPress through the VIP, with and without its cache, besi
 bench-visits: venv ## CPU time of pictures, visits, sessions and uploads on three hosts, beside one plain server (30 minutes)
 	@$(LAB) run .venv/bin/python -m lab.bench.visits $(ARGS)
 
+bench-overlay: venv ## what the overlay of rented hosts costs a visit, beside a cluster without it (35 minutes)
+	@$(LAB) run .venv/bin/python -m lab.bench.overlay
+
 bench-idle: venv ## CPU time and memory of our services on idle hosts, beside a release: make bench-idle ARGS="--release 0.5.0"
 	@$(LAB) run .venv/bin/python -m lab.bench.idle $(ARGS)
 
@@ -164,7 +168,7 @@ release-check: venv ## all scenarios, and the soaks that guard data and promises
 test: venv ## all that must pass before a merge
 	@echo "unit tests and the engine's life, beside each other; each is shown when it has ended"
 	@$(MAKE) --no-print-directory --jobs=2 --output-sync=target unit engine-test
-	@$(LAB) lanes $(addprefix --without=,database pair roles web) $(filter-out unit engine-test docs,$(WITH_ENGINE) $(QUICK))
+	@$(LAB) lanes $(addprefix --without=,database pair rented roles web) $(filter-out unit engine-test docs,$(WITH_ENGINE) $(QUICK))
 
 jobs: venv ## as JSON, what the workflows run: the checks, all scenarios, all parts of soak
 	@$(LAB) jobs "$(QUICK)" "$(WITH_ENGINE)"

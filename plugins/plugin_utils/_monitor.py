@@ -314,7 +314,9 @@ def _with_database(
 
 def hosts(topology: Mapping[str, Any], node: str, names: Iterable[str]) -> list[str]:
     """Return by which addresses and names browsers and peers may ask a node."""
-    return list(dict.fromkeys([*addresses(topology, node), *_public_addresses(topology, [node]), *_known(node), *names]))
+    return list(
+        dict.fromkeys([*addresses(topology, node), *_public_addresses(topology, [node]), *_known(node), *names])
+    )
 
 
 def _known(node: str) -> list[str]:

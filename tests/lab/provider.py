@@ -46,6 +46,11 @@ table ip provider {{
         ip daddr {TAP_ADDRESS} masquerade
         ip saddr {OWN["host3"]} snat to {PUBLIC["host3"]}
     }}
+    # The hosts' own connections, to the CA and the backups, would stall.
+    chain clamp {{
+        type filter hook forward priority 0
+        tcp sport {{ 22, 14000 }} tcp flags syn tcp option maxseg size set {MTU - 40}
+    }}
     chain cut {{ type filter hook forward priority 0; }}
 }}"""
 
@@ -81,16 +86,13 @@ class Provider:
             nft {shlex.quote(_NAT)}""")
         for node in nodes:
             self._connect(node)
-        cases = " ".join(f'{PUBLIC[x]}) ip route replace $1 via {OWN[x]} dev {x} onlink;;' for x in PUBLIC)
+        cases = " ".join(f"{PUBLIC[x]}) ip route replace $1 via {OWN[x]} dev {x} onlink;;" for x in PUBLIC)
         route = f"#!/bin/sh\ncase $2 in {cases} *) ip route replace blackhole $1;; esac"
         self.run(f"""ip route replace {TAP_ADDRESS} via 10.91.9.1
             echo {shlex.quote(route)} >/root/route; chmod +x /root/route; /root/route {FLOATING}""")
-        self.start_api()
-
-    def start_api(self, address: str = FLOATING) -> None:
+        servers = " ".join([*PUBLIC.values(), STRANGER])
         self.run(f"""printf %s {shlex.quote(Path(provider_api.__file__).read_text(encoding="utf-8"))} >/root/api.py
-            systemctl stop api || true
-            systemd-run --unit=api --nice=-10 python3 /root/api.py {GATEWAY} {address} {" ".join(PUBLIC.values())} {STRANGER}
+            systemd-run --unit=api --nice=-10 python3 /root/api.py {GATEWAY} {FLOATING} {servers}
             curl --silent --retry 30 --retry-delay 1 --retry-connrefused {API}/lab""")
 
     def _connect(self, node: str) -> None:

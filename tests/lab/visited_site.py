@@ -24,8 +24,8 @@ SEED = IN_NODES / "seed_pictures.py"
 
 
 class VisitedSite(EditedSite):
-    def __init__(self) -> None:
-        super().__init__("visits", REPO / "tests/soak/visits/hosts.yml")
+    def __init__(self, name: str = "visits") -> None:
+        super().__init__(name, REPO / "tests/soak/visits/hosts.yml")
         self.blog = self.variables["ha_web_applications"][0]
         self.blog["source"] = str(applications.archive("wordpress"))
         self.blog["files"] = {"count.php": (IN_NODES / "count.php").read_text()}

@@ -40,8 +40,9 @@ def site():
     applications.archive("wordpress", "bookworm")
     made = EditedSite("growth", REPO / "molecule/rented/inventory/hosts.yml")
     made.variables |= {"lab_project": str(REPO), "ha_web_monitor": False}
-    rent(made, *PUBLIC)
+    made.groups["spare"] = {"hosts": {"host4": values("host4")}}
     with made.nodes():
+        del made.groups["spare"]
         provider.prepare(made.cluster)
         for host in PUBLIC:
             made.cluster.run(host, WITHOUT_GEOREPLICATION)
@@ -66,7 +67,7 @@ def test_one_host_serves_and_says_that_it_has_no_stand_in(site):
     assert "host1 has no stand-in as director, as server of web, as database, as storage." in said
     site.filled = cluster.python(cluster.client, people.PROGRAM, "fill", people.address(cluster), 2)
     site.upload = json.loads(site.filled)["uploads"][0]
-    fill = "for n in $(seq 20); do mkdir -p \"März $n\"; head -c 500k /dev/urandom | split -b 20k - \"März $n/\"; done"
+    fill = 'for n in $(seq 20); do mkdir -p "März $n"; head -c 500k /dev/urandom | split -b 20k - "März $n/"; done'
     cluster.run("host1", f"cd /srv/applications/blog/current/wp-content/uploads && {fill}")
     status.wait_until(cluster, "host1", "no fault", lambda seen: not seen["faults"])
 

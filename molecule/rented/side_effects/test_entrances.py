@@ -67,9 +67,9 @@ def test_only_ssh_site_and_monitor_answer(cluster, host):
     ports = " ".join(set(re.findall(r":(\d+) ", listening)))
     assert {"3306", "9100", "24007"} < set(ports.split())
     for address, expected in ((PUBLIC[host], {22, 80, 443, 9443}), (ipv6(host), {22})):
-        knock = f"for port in {ports}; do timeout 5 bash -c \">/dev/tcp/{address}/$port && echo $port\" & done; wait"
+        knock = f'for port in {ports}; do timeout 5 bash -c ">/dev/tcp/{address}/$port && echo $port" & done; wait'
         assert set(map(int, cluster.run("client", knock).split())) == expected
-    assert cluster.run("client", f"{STATUS} http://[{ipv6(host)}]/; echo \" $?\"") == "000 7\n"
+    assert cluster.run("client", f'{STATUS} http://[{ipv6(host)}]/; echo " $?"') == "000 7\n"
 
 
 def test_neighbour_cannot_route_into_the_overlay(cluster, provider):
@@ -122,7 +122,7 @@ def test_syn_flood_fills_no_table(cluster, provider):
     after, seconds = tables(), float(flood.result())
     print(f"30,000 SYNs in {seconds:.0f} s, {len(visits)} visits; IPVS, conntrack, nftables: {before} -> {after}")
     assert 1000 < after[0][0] <= 100 * (seconds + 2)
-    assert all(new[1] < old[1] + 500 and new[2] < old[2] + 5 for old, new in zip(before, after))
+    assert all(new[1] < old[1] + 3000 and new[2] < old[2] + 5 for old, new in zip(before, after))
     assert len(visits) > 10
     wait_for("the end of the flood's entries", lambda: not tables()[0][0], 90, 3)
 

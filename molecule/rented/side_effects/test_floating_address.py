@@ -19,7 +19,9 @@ def codes(seen):
 
 def test_token_and_key_are_roots_alone(cluster):
     for host in cluster.web:
-        search = f'grep -rlsF -e {TOKEN} -e "$(wg show hawebwg private-key)" /etc /var/lib/ha-web* /var/log /run/ha-web*'
+        search = (
+            f'grep -rlsF -e {TOKEN} -e "$(wg show hawebwg private-key)" /etc /var/lib/ha-web* /var/log /run/ha-web*'
+        )
         assert sorted(cluster.run(host, f"{search} | xargs stat --format '%U %a %n'").splitlines()) == [
             "root 600 /etc/ha-web-floating-address/settings.json",
             "root 600 /etc/wireguard/ha-web/private.key",
@@ -57,8 +59,10 @@ def test_changes_at_the_provider_are_repaired(cluster, provider):
 def test_pause_and_restart_move_nothing(cluster, provider):
     moves, since = provider.api()["moves"], cluster.command_at("host1", "systemctl restart ha-web-floating-address")
     cluster.run("host1", "ha-web floating-address arrive")
-    provider.run("tc qdisc add dev host1 root netem loss 100%; ip rule add iif host1 blackhole; sleep 1.5"
-        "; ip rule delete iif host1; tc qdisc delete dev host1 root")
+    provider.run(
+        "tc qdisc add dev host1 root netem loss 100%; ip rule add iif host1 blackhole; sleep 1.5"
+        "; ip rule delete iif host1; tc qdisc delete dev host1 root"
+    )
     assert len(visit(cluster, FLOATING, times=30)) == 30
     assert provider.api()["moves"] == moves
     said = cluster.run("host2", f"journalctl --since=@{since:.0f} --unit=keepalived --unit=mariadb")

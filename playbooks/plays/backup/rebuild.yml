@@ -8,15 +8,23 @@
   vars: {__releases_come_from_backup: true}
 - name: Find former hosts
   ansible.builtin.import_playbook: ../former_hosts.yml
+- name: Check the overlay
+  ansible.builtin.import_playbook: ../overlay/check.yml
+  vars: &prepared {__prepared: true}
+
 - name: Check storage
   ansible.builtin.import_playbook: ../storage/check.yml
-  vars: &prepared {__prepared: true}
+  vars: *prepared
 - name: Check the database
   ansible.builtin.import_playbook: ../database/check.yml
   vars: *prepared
 - name: Open the firewalls
   ansible.builtin.import_playbook: ../open.yml
   vars: *prepared
+- name: Deploy the overlay
+  ansible.builtin.import_playbook: ../overlay/deploy.yml
+  vars: *prepared
+
 - name: Deploy storage
   ansible.builtin.import_playbook: ../storage/deploy.yml
   vars: *prepared

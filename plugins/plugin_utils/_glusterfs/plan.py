@@ -211,7 +211,13 @@ class Plan:
 
     def _problems(self) -> list[Problem]:
         """Each kind would be followed by those after it."""
-        kinds = (self._foreign_pools, self._fewer_hosts, self._lost_copies, self._folders_in_the_way, self._absent_hosts)
+        kinds = (
+            self._foreign_pools,
+            self._fewer_hosts,
+            self._lost_copies,
+            self._folders_in_the_way,
+            self._absent_hosts,
+        )
         return next((found for kind in kinds if (found := list(kind()))), [])
 
     def _foreign_pools(self) -> Iterator[Problem]:

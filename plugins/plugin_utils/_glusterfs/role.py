@@ -94,4 +94,7 @@ def _check_root(role: Role, problems: Problems) -> None:
 
 
 def _wanted(hosts: Mapping[str, str], shares: Sequence[Mapping[str, Any]], reserve: int) -> dict[str, dict[str, str]]:
-    return {layout.volume_of(one["share"]): options(reserve, {*hosts.values(), *one["clients"]}, len(hosts)) for one in shares}
+    return {
+        layout.volume_of(one["share"]): options(reserve, {*hosts.values(), *one["clients"]}, len(hosts))
+        for one in shares
+    }

@@ -48,6 +48,18 @@ files:
         $brick = '/run/ha-web-local-reads/' . strtr(readlink($uploads), '/', '%');
         return @scandir($brick . substr($folder, strlen($uploads))) ?: null;
     }, PHP_INT_MAX, 2);
+    // PHP would copy 8 KiB at a time, and each write waits for all copies. If this fails, WordPress tries.
+    add_filter('pre_move_uploaded_file', function ($moved, $file, $path) {
+        $from = $moved === null && !wp_is_stream($path) ? @fopen($file['tmp_name'], 'rb') : false;
+        if (!$from || !($to = @fopen($path, 'wb'))) {
+            return $moved;
+        }
+        do {
+            $block = (string) fread($from, 1 << 20);
+        } while ($block !== '' && @fwrite($to, $block) === strlen($block));
+        $whole = ftell($to) === fstat($from)['size'];
+        return fclose($to) && $whole && @unlink($file['tmp_name']) ?: null;
+    }, PHP_INT_MAX, 3);
 
 with_cache:
   # WooCommerce takes the visitor's country from these; the cookies are those of currency switchers.

@@ -70,3 +70,10 @@
     reports: "{{ ([__backup_opened] + __backup_hosts | map('extract', hostvars, '__backup_shared_with'))
       | selectattr('report', 'defined') | map(attribute='report') }}"
     created: "{{ __backup_config.repository }} is a new, empty repository.\n{{ __backup_keep_outside }}"
+
+- name: Let AppArmor admit MariaDB to the folder of proofs
+  ansible.builtin.import_role:
+    name: lvs.ha_web.packages
+    tasks_from: apparmor
+  vars:
+    __packages_confined: {name: backup, rules: ["/var/lib/ha-web-backup/proof/{,**} rwk,"]}

@@ -17,6 +17,13 @@
     __mariadb_still_allowed: "{{ __mariadb_state.allowed }}"
     __mariadb_former_vip: "{{ __mariadb_state.vip }}"
 
+- name: Let AppArmor admit MariaDB to its certificate
+  ansible.builtin.import_role:
+    name: lvs.ha_web.packages
+    tasks_from: apparmor
+  vars:
+    __packages_confined: {name: mariadb, rules: ["{{ __mariadb_paths.folder }}/member.{crt,key} r,"]}
+
 - name: Keep the packet filter in the kernel
   ansible.builtin.include_role:
     name: lvs.ha_web.packages

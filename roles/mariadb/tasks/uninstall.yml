@@ -36,6 +36,13 @@
     value: "false"
   when: __mariadb_leaver.managed
 
+- name: Remove MariaDB's AppArmor rules
+  ansible.builtin.import_role:
+    name: lvs.ha_web.packages
+    tasks_from: apparmor
+  vars:
+    __packages_confined: {name: mariadb, rules: []}
+
 - name: Uninstall MariaDB
   ansible.builtin.include_role:
     name: lvs.ha_web.packages

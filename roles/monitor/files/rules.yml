@@ -194,6 +194,16 @@ groups:
         for: 15s
         labels: {severity: warning}
         annotations: *words
+      - alert: HaWebFloatingAddressAstray
+        expr: max without (text, remedy) (ha_web_finding{code="floating_address_astray"})
+        for: 15s
+        labels: {severity: critical}
+        annotations: *words
+      - alert: HaWebFloatingAddressApi
+        expr: max without (text, remedy) (ha_web_finding{code="floating_address_api"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
       - alert: HaWebMailFailing
         expr: max without (text, remedy) (ha_web_finding{code="mail_failing"})
         for: 30s

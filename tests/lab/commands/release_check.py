@@ -22,7 +22,7 @@ RECORD = CACHE / "release-check"
 _SOAKS = {
     "backups": ("backups", "-k", "not whole_site and not removal"),
     "whole_site": ("backups", "-k", "whole_site or removal"),
-    **{name: (name,) for name in ("replicated", "last_release", "stored", "database_changes", "storage")},
+    **{name: (name,) for name in ("replicated", "growth", "last_release", "stored", "database_changes", "storage")},
     "first_release": ("upgrade",),
 }
 

@@ -150,7 +150,9 @@ FAULTS: dict[str, Callable[[People, str], float]] = {
 }
 
 
-def inject(people: People, name: str, host: str, faults: Mapping[str, Callable[[People, str], float]] = FAULTS) -> Result:
+def inject(
+    people: People, name: str, host: str, faults: Mapping[str, Callable[[People, str], float]] = FAULTS
+) -> Result:
     """Break a whole cluster, and wait until it is whole again and serves.
 
     The requests of that time have ended by then, so the next fault cannot hit them.

@@ -61,7 +61,9 @@ class Browser:
         try:
             if self._address.startswith("https://"):
                 plain = socket.create_connection((connection.host, 443), PATIENCE_S)
-                connection.sock = ssl.create_default_context(cafile=ROOTS).wrap_socket(plain, server_hostname=self._site)
+                connection.sock = ssl.create_default_context(cafile=ROOTS).wrap_socket(
+                    plain, server_hostname=self._site
+                )
             connection.request(
                 "POST" if body else "GET", path, body, {"Host": self._site, "Cookie": cookies, **(headers or {})}
             )

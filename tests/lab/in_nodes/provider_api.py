@@ -108,7 +108,10 @@ class Cloud(ThreadingHTTPServer):
         }
         match method, *path.split("/")[1:]:
             case "GET", "droplets":
-                return {"droplets": [*droplets.values()][(page - 1) * _PAGE :][:_PAGE], "meta": {"total": len(droplets)}}
+                return {
+                    "droplets": [*droplets.values()][(page - 1) * _PAGE :][:_PAGE],
+                    "meta": {"total": len(droplets)},
+                }
             case "GET", "reserved_ips", self._address:
                 droplet = droplets.get(self._holder() or 0)
                 return {"reserved_ip": {"ip": self._address, "droplet": droplet, "locked": self._locked()}}

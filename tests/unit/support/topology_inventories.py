@@ -73,3 +73,12 @@ def report_of(declared: Inventory) -> str:
     except TopologyError as error:
         return str(error)
     return ""
+
+
+RENTED = {"host1": "203.0.113.11", "host2": "198.51.100.12", "host3": "192.0.2.13"}
+FLOATING = {"address": "203.0.113.100", "provider": "hetzner", "token": "the-secret"}
+
+
+def rented(addresses: dict[str, str] = RENTED, **changes: Any) -> Inventory:
+    data = {"database": [*addresses], "replicated_storage": [*addresses]}
+    return inventory(**{"directors": addresses, "web": addresses, "groups": data, "ha_web_overlay": True, **changes})

@@ -13,7 +13,18 @@ from typing import Any
 from ....module_utils._application.model import Application
 from ..._backup.declaration import Declared as DeclaredBackup
 from ..database.declared import DeclaredDatabase
-from ..model import FailoverMail, LvsTimeouts, NotifyFifo, Overlay, Script, SyncDaemon, TrackFile, TrackProcess, Vip, family
+from ..model import (
+    FailoverMail,
+    LvsTimeouts,
+    NotifyFifo,
+    Overlay,
+    Script,
+    SyncDaemon,
+    TrackFile,
+    TrackProcess,
+    Vip,
+    family,
+)
 from ..storage.declared import DeclaredShare
 from ..tiers import TIERS
 from .routers import DeclaredRouter, DeclaredSyncGroup, interface_address

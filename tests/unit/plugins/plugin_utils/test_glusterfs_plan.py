@@ -107,7 +107,27 @@ def test_interrupted_creation_is_finished():
     assert planned(a=member("a", more_options={"nfs.disable": "on"}))["restart"]
 
 
+ONE = {"a": HOSTS["a"]}
+
+
+def test_one_host_has_one_copy():
+    create, configure, _start = commands(planned(ONE, a=BLANK))
+    assert create == f"volume create ha-web-shared 10.0.0.1:{PATH} force"
+    assert "cluster." not in configure
+    assert commands(planned(ONE, a=member("a", ONE))) == []
+
+
+def test_one_host_grows_to_three_wherever_it_is_listed():
+    plan = planned(dict(reversed(HOSTS.items())), a=member("a", ONE), b=BLANK, c=BLANK)
+    assert f"volume add-brick ha-web-shared replica 3 10.0.0.3:{PATH} 10.0.0.2:{PATH} force" in commands(plan)
+    assert (plan["leader"], plan["growing"], plan["replaced"]) == ("a", True, [])
+
+
 REFUSED = {
+    "three shrink to one": (lambda: planned(ONE), "a: has one of three copies"),
+    "the only disk is missing": (lambda: planned(ONE, a=member("a", ONE, bricks={})), "a: lacks the only copy"),
+    "the same as it grows": (lambda: planned(a=member("a", ONE, bricks={}), b=BLANK, c=BLANK), "lacks the only copy"),
+    "it grows with a host away": (lambda: planned(a=member("a", ONE), b=BLANK, c=None), "c: takes no part"),
     "two new hosts": (lambda: planned(b=BLANK, c=BLANK), "b and c: have no copy of ha-web-shared"),
     "disks that are not mounted": (lambda: planned(**{x: member(x, bricks={}) for x in HOSTS}), "Mount a disk"),
     "a former host with its old copy": (

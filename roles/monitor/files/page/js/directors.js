@@ -20,6 +20,12 @@ const router = (one, now) => [
     ]),
 ];
 
+function floating(state, name) {
+    if (!state) return [];
+    const elsewhere = state.holder ? `sent to ${state.holder}` : UNKNOWN;
+    return [[`Floating ${state.address}`, state.holder === name ? badge('held', 'sent here') : figure(elsewhere)]];
+}
+
 const buttons = (app, director) => [
     director.standby ? button(app, 'Switch back', { action: 'switchback', target: director.name }) : null,
     !director.standby && directorState(director) === 'master'
@@ -35,6 +41,7 @@ export function directorCard(app, director, level = 'h3') {
         director.error ? h('p', { class: 'reason' }, director.error) : null,
         facts([
             ...director.routers.flatMap((one) => router(one, app.state.at)),
+            ...floating(app.state.floating_address, director.name),
             ['keepalived', badge(director.keepalived)],
             ['Standby', figure(YES[String(director.standby)])],
             ['Table beside the others', badge(director.table)],

@@ -95,7 +95,17 @@ def stop(settings: Settings) -> str | None:
     return leave(settings) if system.stdout.strip() == "stopping" else None
 
 
-_ACTIONS: tuple[Callable[[Settings], str | None], ...] = (where, take, watch, check, settle, arrive, depart, leave, stop)
+_ACTIONS: tuple[Callable[[Settings], str | None], ...] = (
+    where,
+    take,
+    watch,
+    check,
+    settle,
+    arrive,
+    depart,
+    leave,
+    stop,
+)
 
 
 def main(*arguments: str) -> str | None:

@@ -13,6 +13,7 @@ import signal
 import threading
 import time
 from collections.abc import Mapping
+from itertools import count, takewhile
 from typing import Any
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace
@@ -27,6 +28,7 @@ from .providers.base import ApiError, Provider
 
 STATE = f"{RUN}/state.json"
 _PAUSE_S, _COMPARE_S, _PUBLISH_S = 0.25, 30, 10
+_TURNS_TO_REPORT = 4
 # So long must a master be undisputed until the address follows it.
 _CALM_S = 30
 _RESTART_S = 20
@@ -41,17 +43,19 @@ class Watcher:
         self._compare_at = self._not_before = self._publish_at = 0.0
         self._claims: dict[str, str] = {}
         self._master, self._master_since = "", 0.0
+        self._look()
 
     def run(self) -> None:
         systemd = Notifier()
-        beating = threading.Thread(target=self._heartbeats.run, args=(self._vote,), daemon=True)
+        beating = threading.Thread(target=self._heartbeats.run, args=(self._look,), daemon=True)
         beating.start()
         signal.signal(signal.SIGTERM, self._stop)
         provider = providers.connect(self._settings) if self._settings["api"] else None
-        while beating.is_alive():
+        for turn in takewhile(lambda _turn: beating.is_alive(), count()):
             if provider and self._is_due():
                 self._compare(provider)
-            self._report()
+            if turn % _TURNS_TO_REPORT == 0:
+                self._report()
             systemd.alive()
             time.sleep(_PAUSE_S)
 
@@ -62,9 +66,13 @@ class Watcher:
             self._heartbeats.send(vote)
         os._exit(0)
 
-    def _vote(self) -> Vote:
+    def _look(self) -> Vote:
         fitness = self._fitness.read() if self._settings["api"] else election.WITNESS
-        return Vote(fitness, holds(self._settings["vip"]), self._heartbeats.heard(), self._holder, self._failures)
+        self._own = fitness, holds(self._settings["vip"])
+        return self._vote()
+
+    def _vote(self) -> Vote:
+        return Vote(*self._own, self._heartbeats.heard(), self._holder, self._failures)
 
     def _move(self) -> Move:
         voters, votes = self._settings["voters"], {**self._heartbeats.votes(), self._host: self._vote()}

@@ -40,7 +40,13 @@ _STORAGE = Sources(
     [File("glusterfs", f"/var/log/glusterfs/{one}.log", _is_trouble) for one in ("gluster*d", "srv-*", "bricks/*")],
 )
 TIERS = {
-    "directors": Sources(["keepalived", *_ours("reset", "handover", "vrrp-guard", "drain@*", "shutdown", "keep")], []),
+    "directors": Sources(
+        [
+            "keepalived",
+            *_ours("reset", "handover", "vrrp-guard", "drain@*", "shutdown", "keep", "overlay*", "floating-*"),
+        ],
+        [],
+    ),
     "web": Sources(
         [
             "nginx",

@@ -23,7 +23,11 @@ from ..exporter.units import Units
 from ..settings import Settings, load
 
 _FRESH_S = 8
-_TEXTFILES = {"nfs": "storage", "exporter": "htaccess", **{x: x for x in ("scheduler", "backup", "acme", "floating_address")}}
+_TEXTFILES = {
+    "nfs": "storage",
+    "exporter": "htaccess",
+    **{x: x for x in ("scheduler", "backup", "acme", "floating_address")},
+}
 
 
 def _read(*paths: str, since: float = 0) -> str:

@@ -8,13 +8,39 @@ from collections.abc import Sequence
 from typing import Any
 
 from .. import pool
-from . import acme, backups, database, directors, floating_address, hosts, htaccess, opcache, pages, services, shares, tasks
+from . import (
+    acme,
+    backups,
+    database,
+    directors,
+    floating_address,
+    hosts,
+    htaccess,
+    opcache,
+    pages,
+    services,
+    shares,
+    tasks,
+)
 from .model import LEVELS, Finding, Situation
 
 
 def findings(situation: Situation) -> list[Finding]:
     """Return them all, the worst first, and among equals in the order below."""
-    subjects = (directors, floating_address, services, database, shares, pages, htaccess, opcache, tasks, backups, hosts, acme)
+    subjects = (
+        directors,
+        floating_address,
+        services,
+        database,
+        shares,
+        pages,
+        htaccess,
+        opcache,
+        tasks,
+        backups,
+        hosts,
+        acme,
+    )
     found = (one for subject in subjects for one in subject.find(situation))
     return sorted(found, key=lambda one: LEVELS.index(one.level))
 
