@@ -26,6 +26,9 @@ from .settings import TAP_ADDRESS
 ROUTER, GATEWAY, FLOATING, MTU = "router", "172.31.1.1", "203.0.113.100", 1450
 PUBLIC = {"host1": "203.0.113.11", "host2": "198.51.100.12", "host3": "192.0.2.13", "host4": "198.51.100.14"}
 OWN = {**PUBLIC, "host3": "172.31.5.13", "client": "10.91.9.50"}
+HOSTS = ["host1", "host2", "host3"]
+ENTRANCES = [FLOATING, *(PUBLIC[host] for host in HOSTS)]
+STATUS = "curl --silent --insecure --max-time 20 --output /dev/null --write-out %{http_code}"
 # A server of the same project.
 STRANGER = "192.0.2.99"
 API = f"http://{GATEWAY}:{provider_api.PORT}"
@@ -65,9 +68,21 @@ def ipv6(node: str) -> str:
 
 def visit(cluster: Cluster, address: str, path: str = "/visitor.php", times: int = 1, node: str = "") -> list[str]:
     """Return the answers to requests by HTTPS, each on a new connection."""
-    options = f"--max-time 60 --cacert {ROOTS}" if not node else "--max-time 60 --insecure"
+    options = "--http1.1 --max-time 60 " + ("--insecure" if node else f"--cacert {ROOTS}")
     ask = f"curl -sS --fail {options} --resolve {SITE}:443:{address} -H 'Connection: close' --write-out '\\n'"
     return cluster.run(node or cluster.client, f"{ask} --fail-early" + f" 'https://{SITE}{path}'" * times).splitlines()
+
+
+def answers(cluster: Cluster, address: str) -> set[str]:
+    """Return one of each server. wlc avoids those that have had connections in the last seconds."""
+    seen: set[str] = set()
+
+    def complete() -> bool:
+        seen.update(visit(cluster, address, times=6))
+        return len(seen) >= len(cluster.web)
+
+    wait_for("an answer of each server", complete, 30)
+    return seen
 
 
 class Provider:

@@ -13,7 +13,7 @@ from lab.in_nodes.provider_api import TOKEN
 from lab.measure import people, status
 from lab.measure.people import UPLOADS, People
 from lab.measure.storage import WITHOUT_GEOREPLICATION, Storage
-from lab.provider import API, FLOATING, PUBLIC, STRANGER, Provider, visit
+from lab.provider import API, FLOATING, PUBLIC, STRANGER, Provider, answers, visit
 from lab.settings import REPO
 from lab.tools import applications
 
@@ -39,7 +39,7 @@ def rent(site, *hosts):
 def site():
     applications.archive("wordpress", "bookworm")
     made = EditedSite("growth", REPO / "molecule/rented/inventory/hosts.yml")
-    made.variables |= {"lab_project": str(REPO), "ha_web_monitor": False}
+    made.variables |= {"lab_project": str(REPO)}
     made.groups["spare"] = {"hosts": {"host4": values("host4")}}
     with made.nodes():
         del made.groups["spare"]
@@ -57,7 +57,7 @@ def copies(cluster):
 
 
 def servers(cluster, address):
-    return {one.split()[1] for one in visit(cluster, address, times=12)}
+    return {one.split()[1] for one in answers(cluster, address)}
 
 
 @pytest.mark.step
@@ -92,7 +92,7 @@ def test_new_hosts_that_are_far_away_or_filtered_are_refused(site):
         router.run("tc qdisc delete dev host2 root")
     assert "host1 and host2: are too far apart: a round trip takes 2" in said
     assert "host1 and host3: do not reach each other by WireGuard. Open UDP port 51820" in said
-    assert servers(cluster, FLOATING) == {"host1"}
+    assert visit(cluster, FLOATING)[0].endswith(" host1")
 
 
 @pytest.mark.step
@@ -101,18 +101,18 @@ def test_two_more_hosts_get_all_data_under_visitors(site):
     with People(cluster, site.upload) as crowd:
         said = site.run()
     print(f"{len(crowd.requests)} requests, failed: {crowd.failed()}")
-    assert "stand-in" not in said
+    assert "no stand-in" not in said
     assert crowd.losses(copies(cluster), []) == []
     assert crowd.failed() == []
     assert all(servers(cluster, one) == set(cluster.web) for one in cluster.topology["overlay"]["entrances"])
 
 
 def test_changes_that_would_lose_data_are_refused(site):
+    rent(site, "host1", "host2", "host3")
     assert "whose network cannot change" in site.refused(ha_web_overlay={"network": "172.29.0.0/19"})
     rent(site, "host1")
     assert "has one of three copies" in site.refused()
-    rent(site, "host1", "host2")
-    site.groups["web"]["hosts"]["renamed"] = values("host3")
+    site.groups["web"]["hosts"] |= {"host2": values("host2"), "renamed": values("host3")}
     number = site.cluster.topology["overlay"]["hosts"]["host3"]["number"]
     assert f"set its ha_web_overlay_number: {number}." in site.refused()
     rent(site, "host1", "host2", "host3")

@@ -46,7 +46,8 @@ all:
         tasks: [{name: cron, enabled: false}]
     acme_agree_terms: true
     acme_directory: https://10.91.9.50:14000/dir
-    monitor_users: [{name: anna, role: operator, password: "password of the lab"}]
+    # The same. The last tests turn it on.
+    ha_web_monitor: false
 
     ansible_connection: docker
     # All nodes share one processor: what serves goes before what deploys.

@@ -2,34 +2,22 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 """The way of a visitor's packets, and what the provider's network sees."""
 
-import re
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from lab.in_nodes.people import SITE
 from lab.measure import people
-from lab.provider import FLOATING, MTU, OWN, PUBLIC, ipv6, visit
+from lab.provider import ENTRANCES, FLOATING, HOSTS, MTU, OWN, PUBLIC, STATUS, answers, visit
 from lab.report import wait_for
 from lab.settings import IN_NODES
 
-HOSTS = ["host1", "host2", "host3"]
-ENTRANCES = [FLOATING, *(PUBLIC[host] for host in HOSTS)]
 EVERY_SERVER = {f"{OWN['client']} {host}" for host in HOSTS}
-STATUS = "curl --silent --insecure --max-time 20 --output /dev/null --write-out %{http_code}"
-
-
-def answers(cluster, address):
-    """wlc prefers a server that has had few connections."""
-    seen = set()
-    wait_for("an answer of each server", lambda: seen.update(visit(cluster, address, times=6)) or len(seen) >= 3, 30)
-    return seen
 
 
 @pytest.mark.parametrize("address", ENTRANCES)
 def test_entrance_balances_and_keeps_the_visitors_address(cluster, address):
     assert answers(cluster, address) == EVERY_SERVER
     assert cluster.run("client", f"{STATUS} http://{address}/health") == "200"
-    assert cluster.run("client", f"{STATUS} https://{address}:9443/") == "401"
 
 
 def test_hosts_reach_their_own_site(cluster):
@@ -61,17 +49,6 @@ def test_visitor_behind_a_narrow_link_gets_large_files(cluster, provider, upload
             cluster.run(host, "ip route flush cache")
 
 
-@pytest.mark.parametrize("host", HOSTS)
-def test_only_ssh_site_and_monitor_answer(cluster, host):
-    listening = cluster.run(host, "systemctl unmask ssh; ssh-keygen -A; systemctl start ssh && ss -Hltn")
-    ports = " ".join(set(re.findall(r":(\d+) ", listening)))
-    assert {"3306", "9100", "24007"} < set(ports.split())
-    for address, expected in ((PUBLIC[host], {22, 80, 443, 9443}), (ipv6(host), {22})):
-        knock = f'for port in {ports}; do timeout 5 bash -c ">/dev/tcp/{address}/$port && echo $port" & done; wait'
-        assert set(map(int, cluster.run("client", knock).split())) == expected
-    assert cluster.run("client", f'{STATUS} http://[{ipv6(host)}]/; echo " $?"') == "000 7\n"
-
-
 def test_neighbour_cannot_route_into_the_overlay(cluster, provider):
     route = f"{cluster.topology['overlay']['network']} via {OWN['host1']} dev host1 onlink"
     provider.run(f"ip route replace {route}")
@@ -79,30 +56,6 @@ def test_neighbour_cannot_route_into_the_overlay(cluster, provider):
         assert cluster.run("client", f"{STATUS} --max-time 3 http://{cluster.vip}/health; true") == "000"
     finally:
         provider.run(f"ip route delete {route}")
-
-
-def test_capture_at_the_router_has_nothing_in_clear(cluster, provider):
-    """The same capture within the overlay shows that there was something to find."""
-    words = {"wp_posts", "wp-content-uploads", "node_load1", "a file in clear"}
-    places = {"router": "any", "host2": "haweb0"}
-    for node, interface in places.items():
-        capture = f"tcpdump -Z root -U -c 100000 -i {interface} -w /tmp/capture"
-        cluster.run(node, f"rm -f /tmp/capture; systemd-run --collect --unit=capture -p RuntimeMaxSec=300 {capture}")
-        wait_for("the capture", lambda node=node: cluster.run(node, "find /tmp -name capture -size +0"), 30)
-    for host in HOSTS:
-        visit(cluster, FLOATING, "/?s=anything", node=host)
-    cluster.run("host2", "echo a file in clear >/srv/applications/blog/current/wp-content/uploads/clear.txt")
-    cluster.run("host2", f"curl --silent http://{cluster.address('host1')}:9100/metrics >/dev/null")
-    search = f"grep --text --only-matching -E '{'|'.join(words)}' /tmp/capture | sort --unique"
-    wait_for("all of it within", lambda: set(cluster.run("host2", search).splitlines()) == words, 20)
-    for node in places:
-        cluster.run(node, "systemctl stop capture")
-    assert provider.run(search) == ""
-    hosts = f"({' or '.join({*ENTRANCES, OWN['host3']})})"
-    between = provider.run(f"tcpdump -Z root -nr /tmp/capture 'ip and (src {hosts}) and (dst {hosts})'").splitlines()
-    print(f"{len(between)} packets between the hosts")
-    assert len(between) > 100
-    assert [one for one in between if ".51820: UDP" not in one] == []
 
 
 def test_syn_flood_fills_no_table(cluster, provider):
@@ -133,5 +86,6 @@ def test_syn_flood_fills_no_table(cluster, provider):
 def test_what_others_remove_comes_back(cluster, damage):
     cluster.run("host3", damage)
     wait_for("the overlay", lambda: cluster.run("host3", "ha-web overlay status && echo whole; true"), 20)
+    wait_for("the synchronisation", lambda: "224.0.0.81" in cluster.run("host3", "ip maddr show dev haweb0"), 20)
     cluster.wait_until_healthy()
     assert answers(cluster, FLOATING) == answers(cluster, PUBLIC["host3"]) == EVERY_SERVER

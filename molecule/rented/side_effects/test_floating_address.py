@@ -2,7 +2,6 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 """The floating address moves when it must, and only then."""
 
-import json
 from concurrent.futures import ThreadPoolExecutor
 
 from lab import playbook
@@ -28,12 +27,10 @@ def test_token_and_key_are_roots_alone(cluster):
         ]
 
 
-def test_status_and_monitor_show_the_holder(cluster, provider):
+def test_status_shows_the_holder(cluster, provider):
     wait_until_whole(cluster)
     seen = status.wait_until(cluster, "host3", "no fault", lambda seen: not seen["faults"])
     assert f"{FLOATING}: on {provider.holder()}" in seen["text"]
-    ask = f"curl -sS --insecure --user 'anna:password of the lab' https://{FLOATING}:9443/api/state"
-    wait_for("the holder", lambda: json.loads(cluster.run("client", ask))["floating_address"]["holder"] == "host1", 30)
 
 
 def test_visitors_who_wait_for_a_page_get_it_after_a_move(cluster, provider):

@@ -80,7 +80,7 @@ class Plan:
             "new": [one["share"] for name, one in self._shares.items() if name not in self._volumes],
             "new_pool": not self._volumes,
             "replaced": [old for name in self._volumes for old, _new in self._replacements(name)],
-            "growing": any(map(self._grows, self._volumes)),
+            "growing": self._growing(),
             "peer_ids": [peer_id(one) for one in self._hosts.values()],
             "probing": self._probing(),
             "replacing": self._replacing(),
@@ -160,13 +160,21 @@ class Plan:
         for name, volume in self._volumes.items():
             if not volume["started"]:
                 commands.append(["volume", "start", name, "force"])
-            if self._grows(name):
-                added = [self._brick(host, name) for host in self._without_copy(name)]
-                commands.append(["volume", "add-brick", name, "replica", str(COPIES), *added, "force"])
             for old, new in self._replacements(name):
                 commands.append(["volume", "reset-brick" if old == new else "replace-brick", name, old, new])
                 commands[-1] += ["commit", "force"]
         return commands + [["peer", "detach", one, "force"] for one in self._peers if one not in self._hosts.values()]
+
+    def _growing(self) -> list[list[Command]]:
+        """Return the commands for each further copy. Two empty bricks at once would outvote the one with the files."""
+        stages: dict[int, list[Command]] = {}
+        for name in filter(self._grows, self._volumes):
+            # With it, the second of two bricks never serves alone.
+            wanted = options(self._reserve, self._clients(name, keep=True)) | {"cluster.quorum-type": "auto"}
+            for copies, host in enumerate(self._without_copy(name), len(self._volumes[name]["bricks"]) + 1):
+                add = ["volume", "add-brick", name, "replica", str(copies), self._brick(host, name), "force"]
+                stages.setdefault(copies, []).extend([add, *(self._set(name, wanted) if copies < COPIES else ())])
+        return [stages[copies] for copies in sorted(stages)]
 
     def _changing(self) -> list[Command]:
         commands = []
@@ -235,10 +243,12 @@ class Plan:
 
     def _lost_copies(self) -> Iterator[Problem]:
         """One copy alone may be the one that was behind."""
-        for name, volume in self._volumes.items():
-            if len(volume["bricks"]) == 1 and self._source in self._without_copy(name):
-                remedy = "Mount a disk that is missing, and check glusterfs_root. If it is gone, restore a backup."
-                yield Problem(self._source, f"lacks the only copy of {name}, {volume['bricks'][0]}.", remedy)
+        for name in (one for one, volume in self._volumes.items() if len(volume["bricks"]) < COPIES):
+            bricks = self._volumes[name]["bricks"]
+            kept = [self._brick(host, name) for host in self._states if host not in self._without_copy(name)]
+            if gone := [one for one in bricks if one not in kept]:
+                remedy = "Bring back its host or disk, and check glusterfs_root. If it is gone, restore a backup."
+                yield Problem(name, f"lacks the brick {names(gone)}, and has no three copies yet.", remedy)
                 return
         whole = (name for name in self._volumes if not self._grows(name))
         lost = {name: hosts for name in whole if len(hosts := self._without_copy(name)) > 1}
@@ -263,7 +273,8 @@ class Plan:
                     )
 
     def _absent_hosts(self) -> Iterator[Problem]:
-        if self._absent and (self._newcomers or self._probing() or self._replacing() or self._changing()):
+        work = (self._newcomers, self._probing(), self._replacing(), self._changing(), *map(self._grows, self._volumes))
+        if self._absent and any(work):
             yield Problem(
                 names(self._absent),
                 "takes no part in this run, and replicated storage changes only with all three hosts.",

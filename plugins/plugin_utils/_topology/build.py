@@ -30,8 +30,7 @@ def build(inventory: Inventory) -> Topology:
     reader = Reader(declared_overlay.inside(inventory, network))
     stages = [scheduler.read, backup.read_tasks, *(tier.read for tier in _PACKAGES), backup.read_contents]
     declared = reader.declaration(stages)
-    declared.overlay = network
-    declared_overlay.read_hosts(as_written, declared)
+    declared_overlay.complete(as_written, declared, network)
     packages = (*_PACKAGES, overlay)
     if problems := as_written.problems() + reader.problems() + validate(declared, [tier.RULES for tier in packages]):
         raise TopologyError(problems)

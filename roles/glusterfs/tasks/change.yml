@@ -9,7 +9,14 @@
 
 - name: Connect the hosts before a brick is replaced or added
   ansible.builtin.include_tasks: peers.yml
-  when: __glusterfs_plan.probing + __glusterfs_plan.replaced != [] or __glusterfs_plan.growing
+  when: __glusterfs_plan.probing + __glusterfs_plan.replaced + __glusterfs_plan.growing != []
+
+- name: Add copies, one at a time
+  ansible.builtin.include_tasks: grow.yml
+  loop: "{{ __glusterfs_plan.growing }}"
+  loop_control:
+    loop_var: __glusterfs_commands
+    label: "{{ __glusterfs_commands[0] | join(' ') }}"
 
 - name: Replace hosts and bricks, and create and configure volumes
   ansible.builtin.import_tasks: commands.yml
@@ -22,11 +29,6 @@
     name: glusterd
     state: restarted
   when: __glusterfs_plan.restart and not ansible_check_mode
-
-# Two empty bricks are a quorum too.
-- name: Wait until the added bricks have all files
-  ansible.builtin.include_tasks: wait.yml
-  when: __glusterfs_leads and __glusterfs_plan.growing
 
 - name: Set owner and mode of the shares
   ansible.builtin.shell:

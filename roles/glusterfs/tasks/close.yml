@@ -15,7 +15,7 @@
 
 - name: Wait until new bricks have all files
   ansible.builtin.include_tasks: wait.yml
-  when: __glusterfs_leads and __glusterfs_plan.replaced | length > 0
+  when: __glusterfs_leads and __glusterfs_plan.replaced + __glusterfs_plan.growing != []
 
 - name: Restart outdated bricks, one host at a time
   ansible.builtin.include_tasks: restart.yml

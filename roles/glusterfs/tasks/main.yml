@@ -34,7 +34,7 @@
 - name: Change bricks and volumes
   ansible.builtin.include_tasks: change.yml
   when: __glusterfs_plan.replacing + __glusterfs_plan.changing + __glusterfs_plan.permissions != []
-    or __glusterfs_plan.probing != [] or __glusterfs_plan.restart
+    or __glusterfs_plan.probing + __glusterfs_plan.growing != [] or __glusterfs_plan.restart
 
 # site.yml does it later: until the directors have changed, former clients may be at work.
 - name: Restart outdated bricks, and shut out former clients

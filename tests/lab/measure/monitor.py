@@ -47,7 +47,7 @@ class Monitor:
 
     def __init__(self, cluster: Cluster, user: tuple[str, str], address: str = "", source: str = "") -> None:
         self.cluster = cluster
-        self.address = address or cluster.vip
+        self.address = address or cluster.entrance
         self.port = int(cluster.topology["monitor"]["port"])
         self._user = user
         self._source = source

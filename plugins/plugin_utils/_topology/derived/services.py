@@ -33,7 +33,7 @@ def virtual_service(
 ) -> VirtualService:
     http = service.speaks_http(port)
     if service.default_check and not http:
-        service = replace(service, checks=[plain_check(port)])
+        service = replace(service, checks=[replace(plain_check(port), timeout=service.checks[0].timeout)])
     reached = [(server.name, service.real_port(server, port)) for server in service.real_servers]
     checks = _over_tls(declared, _inherit_times(service.checks, service.checks[0]), reached, service.virtual_host)
     checks = name_pages(checks, service.name, port)

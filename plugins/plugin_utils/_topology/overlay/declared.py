@@ -12,6 +12,7 @@ from typing import Any
 from ..._fields import PORTS, Entry, address_remedy, ip, quote, whole
 from ..._floating_address import declaration as floating
 from ..database.declared import VIP as DATABASE_VIP
+from ..declared.checks import DEFAULT_CHECK
 from ..declared.declaration import Declaration
 from ..declared.fields import names
 from ..declared.inventory import Inventory, Reader, UnreadableError
@@ -27,7 +28,7 @@ VARIABLE, NUMBER, PUBLIC, ANCHOR = (
 )
 _PORT = 51820
 # Virtual machines pause.
-_ADVERT_INTERVAL = 1
+_ADVERT_INTERVAL, _CHECK_TIMEOUT = 1, 3.0
 _CHOSEN = "the overlay chooses its own addresses."
 # By variable: why it does not go with the overlay, and the remedy.
 _REPLACED = {
@@ -106,10 +107,18 @@ def inside(inventory: Inventory, overlay: Overlay) -> Inventory:
     return replace(inventory, read=value_of)
 
 
-def read_hosts(reader: Reader, declared: Declaration) -> None:
+def complete(reader: Reader, declared: Declaration, overlay: Overlay) -> None:
     """``reader`` has the inventory as it is written."""
+    declared.overlay = overlay
+    if overlay.network:
+        patient = [replace(DEFAULT_CHECK, timeout=_CHECK_TIMEOUT)]
+        declared.services = [replace(one, checks=patient) if one.default_check else one for one in declared.services]
+        _read_hosts(reader, declared)
+
+
+def _read_hosts(reader: Reader, declared: Declaration) -> None:
     overlay, found = declared.overlay, reader.found
-    for host in (one for one in declared.tiers_by_host() if overlay.network and one in declared.addresses):
+    for host in (one for one in declared.tiers_by_host() if one in declared.addresses):
         found.integer(host, NUMBER, reader.own(host, NUMBER), addresses.HOST_NUMBERS, 0)
         private, public, anchor = (_stated(reader, host, one) for one in ("ha_web_address", PUBLIC, ANCHOR))
         public = public or _ipv4(reader, reader.own(host, "ansible_host") or host) or private

@@ -119,14 +119,23 @@ def test_one_host_has_one_copy():
 
 def test_one_host_grows_to_three_wherever_it_is_listed():
     plan = planned(dict(reversed(HOSTS.items())), a=member("a", ONE), b=BLANK, c=BLANK)
-    assert f"volume add-brick ha-web-shared replica 3 10.0.0.3:{PATH} 10.0.0.2:{PATH} force" in commands(plan)
-    assert (plan["leader"], plan["growing"], plan["replaced"]) == ("a", True, [])
+    assert [stage[0][3:6] for stage in plan["growing"]] == [
+        ["replica", "2", f"10.0.0.3:{PATH}"],
+        ["replica", "3", f"10.0.0.2:{PATH}"],
+    ]
+    assert (plan["leader"], plan["replaced"]) == ("a", [])
+
+
+def test_interrupted_growth_is_finished():
+    two = {**ONE, "b": HOSTS["b"]}
+    [[command]] = planned(a=member("a", two), b=member("b", two), c=BLANK)["growing"]
+    assert " ".join(command) == f"volume add-brick ha-web-shared replica 3 10.0.0.3:{PATH} force"
 
 
 REFUSED = {
     "three shrink to one": (lambda: planned(ONE), "a: has one of three copies"),
-    "the only disk is missing": (lambda: planned(ONE, a=member("a", ONE, bricks={})), "a: lacks the only copy"),
-    "the same as it grows": (lambda: planned(a=member("a", ONE, bricks={}), b=BLANK, c=BLANK), "lacks the only copy"),
+    "the only disk is missing": (lambda: planned(ONE, a=member("a", ONE, bricks={})), "lacks the brick"),
+    "the same as it grows": (lambda: planned(a=member("a", ONE, bricks={}), b=BLANK, c=BLANK), "lacks the brick"),
     "it grows with a host away": (lambda: planned(a=member("a", ONE), b=BLANK, c=None), "c: takes no part"),
     "two new hosts": (lambda: planned(b=BLANK, c=BLANK), "b and c: have no copy of ha-web-shared"),
     "disks that are not mounted": (lambda: planned(**{x: member(x, bricks={}) for x in HOSTS}), "Mount a disk"),

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""The providers' clients, against local servers. Each has an endpoint and credentials, and reaches only the loopback."""
+"""The providers' clients, against local servers. Each has an endpoint and credentials."""
 
 import socket
 import threading

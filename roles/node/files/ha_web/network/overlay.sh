@@ -29,8 +29,12 @@ devices() {
     ip address replace "$tunnel_address/$prefix" dev "$tunnel"
     ip link set "$tunnel" mtu 1440 up
     # With gbp a packet keeps its mark from host to host.
-    [ -e "/sys/class/net/$interface" ] || ip link add "$interface" address "$(mac "$number")" \
-        type vxlan id 1 local "$tunnel_address" dstport "$vxlan_port" nolearning gbp
+    if [ ! -e "/sys/class/net/$interface" ]; then
+        ip link add "$interface" address "$(mac "$number")" \
+            type vxlan id 1 local "$tunnel_address" dstport "$vxlan_port" nolearning gbp
+        # The synchronisation of connections is still bound to the former interface.
+        ! systemctl is-active --quiet keepalived || systemctl restart --no-block keepalived
+    fi
     for one in "${parameters[@]}"; do echo "${one#*=}" >"/proc/sys/net/ipv4/conf/$interface/${one%=*}"; done
     ip address replace "$address/$prefix" dev "$interface"
     ip link set "$interface" mtu "$mtu" up

@@ -43,6 +43,10 @@ def test_one_setting_replaces_both_vips(value):
     assert FLOATING["token"] not in str(made.as_dict())
 
 
+def test_default_checks_outlast_a_pause():
+    assert [one.check.timeout for one in build(serving(ports=[25, 443])).virtual_services] == [3, 3, 3]
+
+
 def test_one_host_has_no_stand_in():
     made = build(rented(ONE, ha_web_applications=BLOG))
     assert made.single_points == {

@@ -20,6 +20,7 @@ from unit.roles.monitor.page.looking import Look, go
 from unit.roles.monitor.page.monitor_server import Monitor
 from unit.roles.monitor.service import test_monitor_backups as backups
 from unit.roles.monitor.service import test_monitor_database as database
+from unit.roles.monitor.service import test_monitor_floating_address as floating
 from unit.roles.monitor.service import test_monitor_storage as storage
 from unit.roles.monitor.service import test_monitor_tasks as tasks
 from unit.roles.monitor.service.cluster import DEAD, configuration
@@ -172,6 +173,14 @@ def test_backups(look: Look, monitor: Monitor, tmp_path: Path) -> None:
     assert page.evaluate("document.documentElement.scrollWidth") <= 360
     assert [one for one in contrasts(page) if one[0] < 4.5] == []
     page.screenshot(path=tmp_path / "backups.png", full_page=True)
+
+
+def test_floating_address(look: Look, monitor: Monitor, tmp_path: Path) -> None:
+    monitor.state = floating.of(tmp_path, "the newest reading counts") | {"user": "admin", "role": "operator"}
+    page = look(width=360)
+    cards = page.get_by_role("region", name="Directors").locator(".card")
+    expect(cards).to_contain_text([re.compile(f"{floating.ADDRESS}.*sent {where}") for where in ("to lvs2", "here")])
+    assert page.evaluate("document.documentElement.scrollWidth") <= 360
 
 
 def test_an_old_writer_is_forgotten(look: Look, monitor: Monitor, tmp_path: Path) -> None:

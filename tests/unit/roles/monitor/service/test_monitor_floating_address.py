@@ -30,8 +30,12 @@ def changes(name):
     return nodes(lvs1=seen(MASTER.text() + FOUND[name][0]), lvs2=seen(BACKUP.text() + FOUND[name][1]))
 
 
+def of(folder, name):
+    return told(configuration(folder, floating_address=ADDRESS), changes(name))
+
+
 @pytest.mark.parametrize("name", FOUND)
 def test_findings(tmp_path, name):
-    made = told(configuration(tmp_path, floating_address=ADDRESS), changes(name))
+    made = of(tmp_path, name)
     assert (made["floating_address"]["holder"], codes(made)) == FOUND[name][2:4]
     assert FOUND[name][4] in words(made)
