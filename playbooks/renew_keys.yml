@@ -34,6 +34,10 @@
           All hosts must learn a new key, and the limit leaves some out. Nothing was changed. Choose hosts by -e node=.
       run_once: true
 
+    - name: Leave out the hosts that take no part
+      ansible.builtin.meta: end_host
+      when: inventory_hostname not in members
+
     - name: Check the overlay
       ansible.builtin.include_role:
         name: lvs.ha_web.overlay

@@ -10,3 +10,4 @@ minor_changes:
 bugfixes:
   - Large uploads of WordPress to replicated storage could time out, because PHP wrote them 8 KiB at a time.
   - The summary promises no failover time for directors that seem to be in different networks.
+  - After the monitor or another role had been removed, a web server that lost its storage could stay in the pool.

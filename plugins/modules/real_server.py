@@ -172,6 +172,7 @@ drained:
 
 import ipaddress
 import json
+import os
 import time
 from collections import Counter
 from collections.abc import Callable
@@ -184,6 +185,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.kernel import Ker
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.model import DestinationId, ServiceId, Table
 from ansible_collections.lvs.ha_web.plugins.module_utils._ipvs.silence import CONNECTIONS, Where, silent
 from ansible_collections.lvs.ha_web.plugins.module_utils._managed_services import Address, comes_here, is_on
+from ansible_collections.lvs.ha_web.plugins.module_utils._overlay.layout import INTERFACE
 from ansible_collections.lvs.ha_web.plugins.module_utils._track_files import (
     Chosen,
     TrackFileError,
@@ -408,7 +410,10 @@ def _is_busy(figures: dict[str, int], silent_ones: int) -> bool:
 
 
 def _held() -> list[Address]:
-    """Return the addresses that this host has."""
+    """Return the addresses that this host has. An entrance of an overlay has the VIP at all times, by a route."""
+    if os.path.exists(f"/sys/class/net/{INTERFACE}"):
+        routes = json.loads(output_of("ip", "-4", "-json", "route", "show", "table", "all", "type", "local"))
+        return [ipaddress.ip_interface(one["dst"]).ip for one in routes]
     links = json.loads(output_of("ip", "-json", "address"))
     return [ipaddress.ip_address(one["local"]) for link in links for one in link["addr_info"] if "local" in one]
 

@@ -24,7 +24,13 @@ from .report import wait_for
 from .settings import TAP_ADDRESS
 
 ROUTER, GATEWAY, FLOATING, MTU = "router", "172.31.1.1", "203.0.113.100", 1450
-PUBLIC = {"host1": "203.0.113.11", "host2": "198.51.100.12", "host3": "192.0.2.13", "host4": "198.51.100.14"}
+PUBLIC = {
+    "host1": "203.0.113.11",
+    "host2": "198.51.100.12",
+    "host3": "192.0.2.13",
+    "host4": "198.51.100.14",
+    "host5": "198.51.100.15",
+}
 OWN = {**PUBLIC, "host3": "172.31.5.13", "client": "10.91.9.50"}
 HOSTS = ["host1", "host2", "host3"]
 ENTRANCES = [FLOATING, *(PUBLIC[host] for host in HOSTS)]

@@ -17,6 +17,9 @@ from lab.provider import API, FLOATING, PUBLIC, STRANGER, Provider, answers, vis
 from lab.settings import REPO
 from lab.tools import applications
 
+NETWORK = """ip -brief link | grep haweb; ip rule | grep ^21; nft list tables | grep ha_web
+    sysctl net.ipv4.tcp_fwmark_accept net.ipv4.fwmark_reflect | grep 1$
+    ls -d /etc/wireguard/* /etc/ha-web-floating-address /usr/local/bin/ha-web* 2>/dev/null; true"""
 HOOKS = {
     "address": FLOATING,
     "where": f"curl -sSf {API}/lab | python3 -c 'import json, sys; print(json.load(sys.stdin)[\"holder\"])'",
@@ -29,9 +32,8 @@ def values(host):
 
 
 def rent(site, *hosts):
-    """All four groups have the same mapping."""
-    site.groups["web"]["hosts"].clear()
-    site.groups["web"]["hosts"].update({host: values(host) for host in hosts})
+    same = {host: values(host) for host in hosts}
+    site.groups |= {group: {"hosts": same} for group in ("directors", "web", "database", "replicated_storage")}
     return Cluster(site.inventory)
 
 
@@ -40,7 +42,7 @@ def site():
     applications.archive("wordpress", "bookworm")
     made = EditedSite("growth", REPO / "molecule/rented/inventory/hosts.yml")
     made.variables |= {"lab_project": str(REPO)}
-    made.groups["spare"] = {"hosts": {"host4": values("host4")}}
+    made.groups["spare"] = {"hosts": {host: values(host) for host in ("host4", "host5")}}
     with made.nodes():
         del made.groups["spare"]
         provider.prepare(made.cluster)
@@ -63,6 +65,8 @@ def servers(cluster, address):
 @pytest.mark.step
 def test_one_host_serves_and_says_that_it_has_no_stand_in(site):
     cluster = rent(site, "host1")
+    site.run("site", "--check", "--diff")
+    assert cluster.run("host1", NETWORK) == ""
     said = " ".join(site.run().split())
     assert "host1 has no stand-in as director, as server of web, as database, as storage." in said
     site.filled = cluster.python(cluster.client, people.PROGRAM, "fill", people.address(cluster), 2)
@@ -118,6 +122,26 @@ def test_changes_that_would_lose_data_are_refused(site):
     rent(site, "host1", "host2", "host3")
 
 
+def test_director_and_web_server_of_their_own_come_and_go(site):
+    """Beside four directors the web server is the witness."""
+    router = Provider(site.cluster)
+    for group, host, more in (("web", "host4", {}), ("directors", "host5", {"keepalived_priority": 250})):
+        site.groups[group]["hosts"] = {**site.groups[group]["hosts"], host: values(host) | more}
+    site.run()
+    router.wait_for_holder("host5")
+    cluster = Cluster(site.inventory)
+    assert servers(cluster, FLOATING) == servers(cluster, PUBLIC["host5"]) == set(cluster.web)
+    assert TOKEN not in cluster.run("host4", "cat /etc/ha-web-floating-address/settings.json")
+    site.run("uninstall", "--limit=host5", uninstall_confirm=True)
+    assert router.holder() == "host1"
+    site.move("retired", "host4")
+    cluster = rent(site, "host1", "host2", "host3")
+    site.run()
+    del site.groups["retired"]
+    assert [site.cluster.run(host, NETWORK) for host in ("host4", "host5")] == ["", ""]
+    assert len(cluster.run("host1", "wg show hawebwg peers").split()) == 2
+
+
 @pytest.mark.step
 def test_first_host_dies_and_is_replaced(site):
     site.cluster.unplug("host1")
@@ -156,6 +180,14 @@ def test_floating_address_is_removed_and_comes_back_by_hooks(site):
     router.wait_for_holder("host3")
 
 
+def test_release_reaches_all_servers(site):
+    site.variables["ha_web_applications"][0]["source"] = str(applications.archive("wordpress", "trixie"))
+    site.run("deploy")
+    for host in site.groups["web"]["hosts"]:
+        assert "trixie" in site.cluster.run(host, "readlink /srv/applications/blog/current")
+
+
+@pytest.mark.step
 def test_port_changes_and_backups_are_added_under_visitors(site):
     cluster = Cluster(site.inventory)
     site.variables["ha_web_overlay"] = {"port": 51999}
@@ -168,9 +200,15 @@ def test_port_changes_and_backups_are_added_under_visitors(site):
     status.wait_until(cluster, "host2", "a proved backup", lambda seen: seen["backups"]["proof"])
 
 
+@pytest.mark.step
 def test_uninstall_leaves_no_network_key_or_token(site):
     site.run("uninstall", uninstall_confirm=True)
-    look = """ip -brief link | grep haweb; ip rule | grep ^21; nft list tables | grep ha_web
-        ls -d /etc/wireguard/* /etc/ha-web* /etc/systemd/system/ha-web* /usr/local/bin/ha-web* 2>/dev/null
-        sysctl net.ipv4.tcp_fwmark_accept net.ipv4.fwmark_reflect | grep 1$; true"""
+    look = f"{NETWORK}; find /etc -name 'ha-web*'"
     assert [site.cluster.run(host, look) for host in site.groups["web"]["hosts"]] == ["", "", ""]
+
+
+def test_backup_comes_back_on_one_host(site):
+    cluster = rent(site, "host5")
+    Provider(site.cluster).api(holder="")
+    site.run("backup_restore", restore_site=True)
+    cluster.python(cluster.client, people.PROGRAM, "again", people.address(cluster), site.filled)

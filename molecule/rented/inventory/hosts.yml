@@ -23,6 +23,7 @@ all:
             - {name: ha-web-rented2, ipv4_address: 10.91.2.2}
             - {name: ha-web-rented3, ipv4_address: 10.91.3.2}
             - {name: ha-web-rented4, ipv4_address: 10.91.4.2}
+            - {name: ha-web-rented5, ipv4_address: 10.91.5.2}
             - {name: ha-web-rented9, ipv4_address: 10.91.9.2}
   vars:
     ha_web_overlay: true
@@ -65,6 +66,7 @@ all:
       - {name: ha-web-rented2, subnets: [10.91.2.0/24]}
       - {name: ha-web-rented3, subnets: [10.91.3.0/24]}
       - {name: ha-web-rented4, subnets: [10.91.4.0/24]}
+      - {name: ha-web-rented5, subnets: [10.91.5.0/24]}
       - {name: ha-web-rented9, subnets: [10.91.9.0/24]}
     lab_interfaces: [{name: "ha-web-rented{{ lab_link }}", ipv4_address: "10.91.{{ lab_link }}.50"}]
     lab_image: stack

@@ -54,7 +54,9 @@ def test_fault(cluster, provider, upload, name, host):
 
     storage.wait_until_whole()
     copies = {one: storage.digests(one, UPLOADS) for one in storage.hosts}
-    assert people.losses(copies, [*filter(None, [result.session_emptied_at])]) == []
+    # Both are limits of session files. A cut-off host's late refusal brings the visitor a new cookie.
+    anew = [one.end for one in result.failed if name == "cut-off" and f"of {host}: no session" in one.error]
+    assert people.losses(copies, sorted(filter(None, [result.session_emptied_at, *anew]))) == []
     if name != "all-power-loss":
         assert len(moves) == (2 if host == "host1" and name != "one-link" else 0)
         assert people.failed(0 if name == "reboot" else result.at + BOUND_S) == []

@@ -11,6 +11,7 @@ import pytest
 from ha_web.storage import decisions
 from ha_web.storage.decisions import SILENT, THERE, UNMOUNTED, Policy, Share, State
 from ha_web.storage.mounts import Probe
+from ha_web.storage.watch import mark
 
 NFS = Share("files", "/srv/files", "srv-files.mount", ("192.0.2.31",), 2049, False, False, "/run/away")
 FOREIGN = NFS._replace(distributed=True)
@@ -83,3 +84,8 @@ def test_late_answer_is_not_lost_and_questions_do_not_pile_up(tmp_path, name, an
     assert [probe.ask(30) for _round in range(2)] == [answer] * 2
     assert len(asked) == 2
     probe.close()
+
+
+def test_host_leaves_the_pool_although_the_folder_of_the_mark_is_gone(tmp_path):
+    mark(str(file := tmp_path / "ha-web/storage-unhealthy"), True)
+    assert file.read_text() == "1\n"

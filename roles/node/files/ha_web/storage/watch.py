@@ -16,7 +16,7 @@ from contextlib import suppress
 from functools import partial
 from typing import NoReturn
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace
+from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import make_folder, replace
 from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import TEXTFILES, gauge, metric, publish
 
 from ..systemd import Notifier
@@ -108,6 +108,8 @@ def mark(path: str, present: bool) -> None:
         if not present:
             os.unlink(path)
         elif not os.path.exists(path):
+            # The uninstall of any role removes it while it is empty.
+            make_folder(os.path.dirname(path))
             replace(path, "1\n", durable=False)
 
 
