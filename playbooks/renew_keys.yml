@@ -41,8 +41,12 @@
     - name: Check the overlay
       ansible.builtin.include_role:
         name: lvs.ha_web.overlay
-        tasks_from: "{{ item }}"
-      loop: [preflight, check_links]
+        tasks_from: preflight
+
+    - name: Check the links
+      ansible.builtin.include_role:
+        name: lvs.ha_web.overlay
+        tasks_from: check_links
 
     - name: Claim the cluster
       ansible.builtin.import_tasks: tasks/claim.yml

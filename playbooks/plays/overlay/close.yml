@@ -8,14 +8,15 @@
   vars:
     whole_run: "{{ ha_web_topology.overlay.hosts is subset(ansible_play_hosts_all + ha_web_unreachable) }}"
   tasks:
-    - name: Remove former peers, and their own overlay
+    - name: Remove former peers
       ansible.builtin.include_role:
         name: lvs.ha_web.overlay
-        tasks_from: "{{ 'uninstall' if 'ha_web_former_overlay' in group_names else 'close' }}"
-      when: whole_run
+        tasks_from: close
+      when: whole_run and 'ha_web_with_overlay' in group_names
 
-    - name: Remove the command ha-web from retired hosts
+    - name: Remove the overlay and the command ha-web from retired hosts
       ansible.builtin.include_role:
-        name: lvs.ha_web.node
+        name: lvs.ha_web.{{ item }}
         tasks_from: uninstall
+      loop: [overlay, node]
       when: whole_run and 'ha_web_former_overlay' in group_names

@@ -86,7 +86,7 @@ def _failover(declared: Declaration, bounds: Bounds) -> str:
     if declared.overlay.network:
         by = "the floating address" if declared.overlay.floating_address else "your balancer or DNS"
         return f"failover by {by}" if len(declared.directors) > 1 else "no failover"
-    return "no failover between networks" if seem_rented(declared) else f"failover bound {bounds.failover_s:.2f} s"
+    return "failover only within one network" if seem_rented(declared) else f"failover bound {bounds.failover_s:.2f} s"
 
 
 def _spoken_to(declared: Declaration, service: DeclaredService) -> list[str]:

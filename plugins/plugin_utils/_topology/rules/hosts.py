@@ -120,7 +120,8 @@ def vip_is_no_node_address(declared: Declaration) -> Iterator[Problem]:
             yield Problem(
                 where,
                 f"address {address} is the address of {holder[address]}.",
-                f"Choose a free address of the same network: VRRP moves it between the directors. {RENTED}",
+                "Choose a free address of the same network: VRRP moves it between the directors."
+                + f" {RENTED}" * (where == "ha_web_vip"),
             )
 
 

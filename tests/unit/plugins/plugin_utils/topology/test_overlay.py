@@ -44,7 +44,7 @@ def test_one_setting_replaces_both_vips(value):
 
 
 def test_default_checks_outlast_a_pause():
-    assert [one.check.timeout for one in build(serving(ports=[25, 443])).virtual_services] == [3, 3, 3]
+    assert [one.check.timeout for one in build(serving(ports=[25, 8080])).virtual_services] == [3, 3, 3]
 
 
 def test_one_host_has_no_stand_in():

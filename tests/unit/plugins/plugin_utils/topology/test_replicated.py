@@ -56,7 +56,7 @@ def share(**keys):
 
 REFUSED = {
     "two hosts": (replicated("web1", "web2"), "has web1 and web2, and each file has three copies"),
-    "four hosts": (replicated(*THREE, "lvs1"), "Put exactly three hosts into it"),
+    "four hosts": (replicated(*THREE, "lvs1"), "Put three hosts into it"),
     "no host": (short(**share(type="replicated")), "has no host"),
     "a path": (replicated(**share(path="/srv/ha-web/exports/x")), "path is not for a share on replicated storage"),
     "squash": (replicated(storage=STORE, **share(squash="all")), "keep the share on the storage host: type: nfs"),

@@ -346,6 +346,10 @@ def test_short_form_states_everything() -> None:
         "applications": {},
         "scheduler": {"version": "", "server": ""},
         "backup": {"declared": False, "databases": [], "shares": [], "on_share": False},
+        "overlay": {
+            **dict.fromkeys(("network", "vip", "interface", "floating_address", "provider"), ""),
+            **{"port": 0, "hosts": {}, "entrances": [], "voters": []},
+        },
         "single_points": {},
         "monitor": {
             "enabled": True,

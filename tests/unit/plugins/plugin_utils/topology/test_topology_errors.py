@@ -123,7 +123,8 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     "no VIP": (
         inventory(),
         "ha_web_vip: not set, and there is no ha_web_virtual_services either.",
-        "Set ha_web_vip to the address the clients use, in the variables of the group all.",
+        "Set ha_web_vip to the address the clients use, in the variables of the group all."
+        " For rented hosts, set ha_web_overlay: true in place of the VIPs.",
     ),
     "VIP is a network": (
         short(ha_web_vip="192.0.2.0/24"),

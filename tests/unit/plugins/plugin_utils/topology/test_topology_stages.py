@@ -28,7 +28,19 @@ MAY_IMPORT = {
     "clusters": {"declared", "model", "tiers"},
     "scheduler": {"declared", "model"},
     "backup": {"database", "declared", "model"},
-    "build": {"backup", "scheduler", "clusters", "declared", "rules", "derived", "model", "storage", "database"},
+    "overlay": {"overlay", "database", "declared", "rules", "derived", "model", "tiers"},
+    "build": {
+        "overlay",
+        "backup",
+        "scheduler",
+        "clusters",
+        "declared",
+        "rules",
+        "derived",
+        "model",
+        "storage",
+        "database",
+    },
 }
 
 
