@@ -60,4 +60,4 @@ def test_fault(cluster, provider, upload, name, host):
     if name != "all-power-loss":
         assert len(moves) == (2 if host == "host1" and name != "one-link" else 0)
         assert people.failed(0 if name == "reboot" else result.at + BOUND_S) == []
-        assert min(first.values()) < BOUND_S
+        assert max(first.values()) < BOUND_S

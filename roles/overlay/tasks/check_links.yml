@@ -14,4 +14,4 @@
       site, and then this again.
   vars:
     reached: "{{ __overlay_state.links | dict2items | selectattr('value.size') | map(attribute='key') }}"
-    silent: "{{ ha_web_topology.overlay.hosts | reject('in', reached + [inventory_hostname]) }}"
+    silent: "{{ ha_web_topology.overlay.hosts | reject('in', reached) | reject('eq', inventory_hostname) }}"

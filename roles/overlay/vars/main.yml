@@ -29,4 +29,5 @@ __overlay_keys: /etc/wireguard/ha-web
 __overlay_former_peers: "{{ __overlay_state.peers
   | difference(ha_web_topology.overlay.hosts.values() | map(attribute='number') | map('string')) }}"
 # One host reports for its cluster.
-__overlay_reports: "{{ inventory_hostname == ansible_play_batch | select('in', ha_web_topology.overlay.hosts) | first }}"
+__overlay_reports: "{{ inventory_hostname
+  == ansible_play_batch | select('in', ha_web_topology.overlay.hosts) | first }}"

@@ -141,7 +141,8 @@ ONE_ERROR: dict[str, tuple[Inventory, str, str]] = {
     "VIP of a node": (
         short(ha_web_vip="192.0.2.22"),
         "ha_web_vip: address 192.0.2.22 is the address of web2.",
-        "Choose a free address of the same network: VRRP moves it between the directors.",
+        "Choose a free address of the same network: VRRP moves it between the directors."
+        " For rented hosts, set ha_web_overlay: true in place of the VIPs.",
     ),
     "VIP not the same everywhere": (
         short(hosts={"web2": {"ha_web_vip": "192.0.2.101"}}),
