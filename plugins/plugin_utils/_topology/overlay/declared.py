@@ -12,6 +12,7 @@ from typing import Any
 from ..._fields import PORTS, Entry, address_remedy, ip, quote, whole
 from ..._floating_address import declaration as floating
 from ..database.declared import VIP as DATABASE_VIP
+from ..database.tier import ROUTER as DATABASE_ROUTER
 from ..declared.checks import DEFAULT_CHECK
 from ..declared.declaration import Declaration
 from ..declared.fields import names
@@ -113,6 +114,9 @@ def complete(reader: Reader, declared: Declaration, overlay: Overlay) -> None:
     if overlay.network:
         patient = [replace(DEFAULT_CHECK, timeout=_CHECK_TIMEOUT)]
         declared.services = [replace(one, checks=patient) if one.default_check else one for one in declared.services]
+        # keepalived sends by multicast while it has no peer, and drops its VIPs for a change to unicast.
+        ours = {DATABASE_ROUTER, *(one.name for one in declared.director_routers if not declared.routers_declared)}
+        declared.routers = [replace(one, mode="multicast") if one.name in ours else one for one in declared.routers]
         _read_hosts(reader, declared)
 
 

@@ -37,7 +37,7 @@ def test_addresses_never_change():
 def test_one_setting_replaces_both_vips(value):
     made = build(rented(ha_web_overlay=value, ha_web_applications=BLOG, ha_web_floating_address=FLOATING))
     assert (made.virtual_services[0].address, made.database.vip, made.warnings) == ("10.213.0.1", "10.213.0.2", [])
-    assert {one.advert_int_s for one in made.virtual_routers} == {1}
+    assert [(one.advert_int_s, one.mode, len(one.vips)) for one in made.virtual_routers] == [(1, "multicast", 1)] * 2
     assert made.applications["blog"].url == "http://203.0.113.100"
     assert monitor_urls(made.as_dict())[:2] == ["https://203.0.113.100:9443", "https://203.0.113.11:9443"]
     assert FLOATING["token"] not in str(made.as_dict())
