@@ -80,7 +80,7 @@ def visit(cluster: Cluster, address: str, path: str = "/visitor.php", times: int
 
 
 def answers(cluster: Cluster, address: str) -> set[str]:
-    """Return one of each server. wlc avoids those that have had connections in the last seconds."""
+    """Return one of each server."""
     seen: set[str] = set()
 
     def complete() -> bool:

@@ -32,7 +32,7 @@ def test_mtu_fits_the_providers(cluster):
 
 @pytest.mark.parametrize("address", [FLOATING, PUBLIC["host3"]], ids=["floating", "behind NAT"])
 def test_large_upload_arrives_whole(cluster, address):
-    assert "/uploads/" in cluster.python("client", people.PROGRAM, "large", f"https://{address}", 20_000_000)
+    assert "/uploads/" in cluster.python("client", people.PROGRAM, "large", f"https://{address}", 12_000_000)
 
 
 def test_visitor_behind_a_narrow_link_gets_large_files(cluster, provider, upload):

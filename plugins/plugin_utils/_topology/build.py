@@ -15,6 +15,7 @@ from .derived.single_points import single_points
 from .derived.topology import derive
 from .model import Topology, TopologyError
 from .overlay import declared as declared_overlay
+from .overlay import defaults as overlay_defaults
 from .overlay import tier as overlay
 from .rules.validation import validate
 from .storage import tier as storage
@@ -30,7 +31,10 @@ def build(inventory: Inventory) -> Topology:
     reader = Reader(declared_overlay.inside(inventory, network))
     stages = [scheduler.read, backup.read_tasks, *(tier.read for tier in _PACKAGES), backup.read_contents]
     declared = reader.declaration(stages)
-    declared_overlay.complete(as_written, declared, network)
+    if network.network:
+        declared.overlay = network
+        declared_overlay.read_hosts(as_written, declared)
+        overlay_defaults.apply(inventory, declared)
     packages = (*_PACKAGES, overlay)
     if problems := as_written.problems() + reader.problems() + validate(declared, [tier.RULES for tier in packages]):
         raise TopologyError(problems)

@@ -12,8 +12,6 @@ from typing import Any
 from ..._fields import PORTS, Entry, address_remedy, ip, quote, whole
 from ..._floating_address import declaration as floating
 from ..database.declared import VIP as DATABASE_VIP
-from ..database.tier import ROUTER as DATABASE_ROUTER
-from ..declared.checks import DEFAULT_CHECK
 from ..declared.declaration import Declaration
 from ..declared.fields import names
 from ..declared.inventory import Inventory, Reader, UnreadableError
@@ -29,7 +27,7 @@ VARIABLE, NUMBER, PUBLIC, ANCHOR = (
 )
 _PORT = 51820
 # Virtual machines pause.
-_ADVERT_INTERVAL, _CHECK_TIMEOUT = 1, 3.0
+_ADVERT_INTERVAL = 1
 _CHOSEN = "the overlay chooses its own addresses."
 # By variable: why it does not go with the overlay, and the remedy.
 _REPLACED = {
@@ -108,19 +106,8 @@ def inside(inventory: Inventory, overlay: Overlay) -> Inventory:
     return replace(inventory, read=value_of)
 
 
-def complete(reader: Reader, declared: Declaration, overlay: Overlay) -> None:
+def read_hosts(reader: Reader, declared: Declaration) -> None:
     """``reader`` has the inventory as it is written."""
-    declared.overlay = overlay
-    if overlay.network:
-        patient = [replace(DEFAULT_CHECK, timeout=_CHECK_TIMEOUT)]
-        declared.services = [replace(one, checks=patient) if one.default_check else one for one in declared.services]
-        # keepalived sends by multicast while it has no peer, and drops its VIPs for a change to unicast.
-        ours = {DATABASE_ROUTER, *(one.name for one in declared.director_routers if not declared.routers_declared)}
-        declared.routers = [replace(one, mode="multicast") if one.name in ours else one for one in declared.routers]
-        _read_hosts(reader, declared)
-
-
-def _read_hosts(reader: Reader, declared: Declaration) -> None:
     overlay, found = declared.overlay, reader.found
     for host in (one for one in declared.tiers_by_host() if one in declared.addresses):
         found.integer(host, NUMBER, reader.own(host, NUMBER), addresses.HOST_NUMBERS, 0)

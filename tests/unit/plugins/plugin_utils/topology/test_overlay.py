@@ -47,6 +47,10 @@ def test_default_checks_outlast_a_pause():
     assert [one.check.timeout for one in build(serving(ports=[25, 8080])).virtual_services] == [3, 3, 3]
 
 
+def test_default_scheduler_counts_no_connections():
+    assert [one.scheduler for one in build(serving(scheduler="wlc")).virtual_services] == ["wrr", "wlc"]
+
+
 def test_one_host_has_no_stand_in():
     made = build(rented(ONE, ha_web_applications=BLOG))
     assert made.single_points == {
