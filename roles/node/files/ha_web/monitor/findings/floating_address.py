@@ -26,7 +26,7 @@ def find(situation: Situation) -> Iterator[Finding]:
         up = [one.name for one in situation.directors if one.reach == "ok"]
         yield Finding("critical", "floating_address_astray", text, remedy, up, [{}], suspects=[holder])
     if failing:
-        text = f"{some(list(failing))} cannot move the floating address. {next(iter(failing.values()))}"
+        text = f"{some(list(failing))} cannot move the floating address. {failing[min(failing)]}"
         remedy = "Check the credentials in ha_web_floating_address, and the provider's status page."
         yield Finding("warning", "floating_address_api", text, remedy, list(failing), [{}])
     for name in known["stale"]:
