@@ -20,6 +20,10 @@ from lab.tools import applications
 NETWORK = """ip -brief link | grep haweb; ip rule | grep ^21; nft list tables | grep ha_web
     sysctl net.ipv4.tcp_fwmark_accept net.ipv4.fwmark_reflect | grep 1$
     ls -d /etc/wireguard/* /etc/ha-web-floating-address /usr/local/bin/ha-web* 2>/dev/null; true"""
+# What newer releases of Ubuntu bring. The lab's kernel enforces no profile.
+LIKE_UBUNTU = """apt-get update -qq && apt-get install -qq --no-install-recommends needrestart apparmor &&
+    printf 'profile mariadbd {\\ninclude if exists <local/mariadbd>\\n}\\n' >/etc/apparmor.d/mariadbd"""
+PROFILE = "apparmor_parser --skip-kernel-load --skip-cache --debug /etc/apparmor.d/mariadbd"
 HOOKS = {
     "address": FLOATING,
     "where": f"curl -sSf {API}/lab | python3 -c 'import json, sys; print(json.load(sys.stdin)[\"holder\"])'",
@@ -48,6 +52,7 @@ def site():
         provider.prepare(made.cluster)
         for host in PUBLIC:
             made.cluster.run(host, WITHOUT_GEOREPLICATION)
+        made.cluster.run("host2", LIKE_UBUNTU)
         yield made
 
 
@@ -200,11 +205,22 @@ def test_port_changes_and_backups_are_added_under_visitors(site):
     status.wait_until(cluster, "host2", "a proved backup", lambda seen: seen["backups"]["proof"])
 
 
+def test_apparmor_admits_mariadb_to_its_key(site):
+    assert "/etc/ha-web-database/member." in site.cluster.run("host2", PROFILE)
+
+
+def test_needrestart_defers_the_services_of_the_cluster(site):
+    site.cluster.run("host2", "cd /usr/sbin && for one in keepalived mariadbd; do cp -p $one new && mv new $one; done")
+    deferred = site.cluster.run("host2", "needrestart -l -r a 2>&1").partition("being deferred")[2]
+    assert {"keepalived.service", "mariadb.service"} <= set(deferred.split())
+
+
 @pytest.mark.step
 def test_uninstall_leaves_no_network_key_or_token(site):
     site.run("uninstall", uninstall_confirm=True)
     look = f"{NETWORK}; find /etc -name 'ha-web*'"
     assert [site.cluster.run(host, look) for host in site.groups["web"]["hosts"]] == ["", "", ""]
+    assert "ha-web" not in site.cluster.run("host2", PROFILE)
 
 
 def test_backup_comes_back_on_one_host(site):
