@@ -8,7 +8,7 @@ mariadb_databases: "{{ ha_web_topology.database.databases | default([]) }}"
 mariadb_users: []
 mariadb_settings: {}
 mariadb_galera_options: {}
-mariadb_suspect_timeout: 3
+mariadb_suspect_timeout: "{{ 5 if ha_web_topology.overlay.network | default(none) else 3 }}"
 mariadb_disk_reserve: 256
 mariadb_join_timeout: 3600
 mariadb_new_cluster: false

@@ -48,9 +48,9 @@ argument_specs:
       mariadb_suspect_timeout:
         description:
           - Seconds of silence after which the others go on without a member. Writes wait for about half a second more.
-          - Raise it where hosts or the network stall for longer.
+          - By default 3, and 5 in an overlay. Raise it where hosts or the network stall for more than half of it.
         type: float
-        default: 3
+        default: "{{ 5 if ha_web_topology.overlay.network | default(none) else 3 }}"
       mariadb_disk_reserve:
         description:
           - MiB that must be free for the data. With less a member leaves a cluster of three votes or more.
