@@ -9,5 +9,5 @@ minor_changes:
   - Where MariaDB has an AppArmor profile, the roles add their paths to ``/etc/apparmor.d/local/mariadbd``.
 bugfixes:
   - Large uploads of WordPress to replicated storage could time out, because PHP wrote them 8 KiB at a time.
-  - The summary promises no failover time for directors that seem to be in different networks.
+  - The summary promises no failover time for a lone host, or for hosts that seem to be in different networks.
   - After the monitor or another role had been removed, a web server that lost its storage could stay in the pool.

@@ -19,13 +19,6 @@ _DEAF = {"http": {*NOT_HTTP}, "https": {80, *NOT_HTTP}, "smtp": {80, HTTPS, *NOT
 _PREFIX = "If it is one network, write ha_web_vip or a director's ha_web_address with its prefix length."
 
 
-def seem_rented(declared: Declaration) -> bool:
-    """Whether the directors of a virtual router seem to be in different networks."""
-    networks = Networks(declared)
-    senders = ([declared.sender(router, name) for name in router.hosts] for router in declared.director_routers)
-    return any(not networks.neighbours(first, other) for first, *others in senders for other in others)
-
-
 def warnings(declared: Declaration) -> Iterator[str]:
     networks = Networks(declared)
     if routed := networks.routed(surely=False):

@@ -4,10 +4,13 @@
 
 from __future__ import annotations
 
+from ..declared.declaration import Declaration
+from ..declared.networks import Networks
 from ..model import VirtualRouter, VirtualService, endpoint
 
 
-def summary(services: list[VirtualService], failover: str) -> list[str]:
+def summary(declared: Declaration, services: list[VirtualService], routers: list[VirtualRouter]) -> list[str]:
+    failover = _failover(declared, routers)
     rows = [
         (
             service.name,
@@ -25,12 +28,24 @@ def summary(services: list[VirtualService], failover: str) -> list[str]:
     return ["   ".join(cell.ljust(width) for cell, width in zip(row, widths)).rstrip() for row in rows]
 
 
-def router_summary(routers: list[VirtualRouter]) -> list[str]:
+def router_summary(declared: Declaration, routers: list[VirtualRouter]) -> list[str]:
     return [
-        f"{one.name}   {' '.join(one.vips)}   VRID {one.vrid}   {' '.join(one.members)}   "
-        f"failover bound {one.failover_s:.2f} s"
+        f"{one.name}   {' '.join(one.vips)}   VRID {one.vrid}   {' '.join(one.members)}   {_failover(declared, [one])}"
         for one in routers
     ]
+
+
+def _failover(declared: Declaration, routers: list[VirtualRouter]) -> str:
+    """VRRP's bound holds only where clients follow the VIP to another host."""
+    if all(len(one.members) == 1 for one in routers):
+        return "no failover"
+    if declared.overlay.network and not routers[0].own_hosts:
+        return f"failover by {'the floating address' if declared.overlay.floating_address else 'your balancer or DNS'}"
+    networks, names = Networks(declared), {one.name for one in routers}
+    senders = ([declared.sender(one, host) for host in one.hosts] for one in declared.routers if one.name in names)
+    if any(not networks.neighbours(first, other) for first, *others in senders for other in others):
+        return "failover only within one network"
+    return f"failover bound {max(one.failover_s for one in routers):.2f} s"
 
 
 def _ejection(service: VirtualService) -> str:

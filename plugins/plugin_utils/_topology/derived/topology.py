@@ -16,7 +16,7 @@ from .handover import handover
 from .nodes import all_nodes
 from .openings import OpenPorts, openings
 from .pages import pages
-from .remarks import notes, seem_rented, warnings
+from .remarks import notes, warnings
 from .routers import bfd_session, sync_daemon, sync_groups, virtual_router
 from .services import virtual_service
 from .summary import router_summary, summary
@@ -66,8 +66,8 @@ def derive(declared: Declaration, tiers: Sequence[OpenPorts]) -> Topology:
         blocks=declared.blocks,
         bounds=bounds,
         summary=[
-            *summary(services, _failover(declared, bounds)),
-            *router_summary([one for one in routers if one.own_hosts or not services]),
+            *summary(declared, services, balancing),
+            *router_summary(declared, [one for one in routers if one.own_hosts or not services]),
             *(f"note: {words}" for words in notes(declared)),
         ],
         warnings=list(warnings(declared)),
@@ -79,14 +79,6 @@ def derive(declared: Declaration, tiers: Sequence[OpenPorts]) -> Topology:
     # What a node must know follows from all the rest.
     topology.nodes.update(all_nodes(declared, topology, offered, openings(declared, topology, offered, tiers)))
     return topology
-
-
-def _failover(declared: Declaration, bounds: Bounds) -> str:
-    """VRRP's bound holds only where visitors follow the VIP."""
-    if declared.overlay.network:
-        by = "the floating address" if declared.overlay.floating_address else "your balancer or DNS"
-        return f"failover by {by}" if len(declared.directors) > 1 else "no failover"
-    return "failover only within one network" if seem_rented(declared) else f"failover bound {bounds.failover_s:.2f} s"
 
 
 def _spoken_to(declared: Declaration, service: DeclaredService) -> list[str]:

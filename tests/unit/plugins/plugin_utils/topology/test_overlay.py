@@ -11,6 +11,7 @@ from unit.support.topology_inventories import FLOATING, RENTED, Broken, clusters
 
 ONE = {"host1": RENTED["host1"]}
 BLOG = [{"name": "blog", "kind": "wordpress", "source": "wordpress.tar.gz"}]
+VIPS = {"ha_web_vip": "203.0.113.100", "ha_web_database_vip": "203.0.113.110"}
 
 
 def addresses(declared):
@@ -56,7 +57,11 @@ def test_one_host_has_no_stand_in():
     assert made.single_points == {
         "host1": "host1 has no stand-in as director, as server of web, as database, as storage."
     }
-    assert "no failover" in made.summary[0]
+
+
+@pytest.mark.parametrize("network", [{}, {"ha_web_overlay": None, **VIPS}], ids=["rented", "with VIPs"])
+def test_one_host_is_promised_no_failover(network):
+    assert all("no failover" in line for line in build(rented(ONE, **network)).summary[:2])
 
 
 def test_private_network_carries_the_tunnel():
@@ -82,7 +87,7 @@ def test_rented_hosts_without_the_setting_are_told_of_it():
     assert "ha_web_overlay: true" in report_of(without(ha_web_vip=RENTED["host1"]))
     made = build(without(ha_web_vip=FLOATING["address"]))
     assert "ha_web_overlay: true" in " ".join(made.warnings)
-    assert "failover bound" not in " ".join(made.summary)
+    assert "failover bound" not in " ".join(made.summary + build(rented(ha_web_overlay=None, **VIPS)).summary)
 
 
 TWO = dict(list(RENTED.items())[:2])
