@@ -5,6 +5,7 @@
 import socket
 import threading
 import time
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
 import pytest
@@ -17,6 +18,7 @@ from lab.report import wait_for
 
 ADDRESS, OTHER = "203.0.113.100", "192.0.2.99"
 DIRECTORS = {f"host{n}": {"public_address": f"192.0.2.{n}", "anchor": f"10.0.0.10{n}"} for n in (1, 2, 3)}
+AWS = {"provider": "aws", "region": "eu-central-1", "access_key": "AKIALAB", "secret_key": TOKEN}
 
 
 @pytest.fixture(autouse=True)
@@ -133,6 +135,35 @@ def test_hook_that_hangs_is_killed_with_its_children(tmp_path):
     wait_for("the child's end", lambda: not child.exists(), 10)
 
 
+class ThrottlingEc2(BaseHTTPRequestHandler):
+    """moto has no rate limit."""
+
+    def do_POST(self):
+        self.rfile.read(int(self.headers["Content-Length"]))
+        self.server.calls += 1
+        self.send_response(503)
+        self.end_headers()
+        self.wfile.write(b"<Response><Errors><Error><Code>RequestLimitExceeded</Code></Error></Errors></Response>")
+
+
+def test_aws_rate_limit_is_not_tried_again_at_once():
+    with HTTPServer(("127.0.0.1", 0), ThrottlingEc2) as server:
+        server.calls = 0
+        threading.Thread(target=server.serve_forever, args=(0.01,)).start()
+        try:
+            error = failure(connect(AWS, endpoint=f"http://127.0.0.1:{server.server_port}"))
+        finally:
+            server.shutdown()
+    assert (error.wait_s >= 5, error.lasting, server.calls) == (True, False, 1), error
+
+
+def test_silent_aws_is_given_up(monkeypatch):
+    monkeypatch.setattr(base, "CALL_S", 0.3)
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        error = failure(connect(AWS, endpoint=f"http://127.0.0.1:{silent.getsockname()[1]}"))
+    assert "no answer within 0.3 s" in str(error)
+
+
 @pytest.fixture
 def aws(monkeypatch):
     monkeypatch.setenv("MOTO_EC2_LOAD_DEFAULT_AMIS", "false")
@@ -142,14 +173,7 @@ def aws(monkeypatch):
 
     server = ThreadedMotoServer("127.0.0.1", 0, verbose=False)
     server.start()
-    endpoint = f"http://127.0.0.1:{server.get_host_and_port()[1]}"
-    yield {
-        "provider": "aws",
-        "region": "eu-central-1",
-        "access_key": "AKIALAB",
-        "secret_key": TOKEN,
-        "endpoint": endpoint,
-    }
+    yield {**AWS, "endpoint": f"http://127.0.0.1:{server.get_host_and_port()[1]}"}
     server.stop()
 
 

@@ -85,9 +85,12 @@ def depart(settings: Settings) -> str | None:
 
 
 def leave(settings: Settings) -> str | None:
+    """After a failure the run ends, and the host serves on."""
     with suppress(FileNotFoundError):
         Path(LEAVES).touch()
-    return depart(settings)
+    if failure := depart(settings):
+        Path(LEAVES).unlink(missing_ok=True)
+    return failure
 
 
 def stop(settings: Settings) -> str | None:
