@@ -17,6 +17,7 @@ from ._ansible_private import data_loader, raw_variables
 from ._topology.build import build_all
 from ._topology.declared.inventory import Inventory, UnreadableError
 from ._topology.model import TopologyError
+from ._topology.overlay.declared import inner_address
 
 Written = Callable[[str], Mapping[str, Any]]
 
@@ -59,6 +60,15 @@ def inventory(
         return value
 
     return Inventory(groups=groups, read=read, resolve=resolve)
+
+
+def overlay_addresses(hostvars: Mapping[str, Any], topology: Mapping[str, Any]) -> dict[str, str]:
+    """Return those of an overlay's hosts, also of retired ones. Their variables have only the outer addresses."""
+    if not (network := topology.get("overlay", {}).get("network")):
+        return {}
+    known = inventory(hostvars, {})
+    retired = {str(host): inner_address(known, network, host) for host in topology["groups"]["retired"]}
+    return retired | {str(host): str(topology["nodes"][host]["address"]) for host in topology["overlay"]["hosts"]}
 
 
 def topologies(

@@ -65,16 +65,20 @@ def unread_variables(groups: Mapping[str, Sequence[str]], written: Written) -> I
     hosts = [written(host) for host in members or groups.get("all", ())]
     yield from sorted({words for own in hosts for name in own if (words := other_form(name, own[name]))})
     names = {name for own in hosts for name in own}
-    doubts = {name: found for name in names if (found := [*misspelt([name]), *_misplaced(name, tiers, names)])}
+    database = "ha_web_database_vip" in names or ("ha_web_overlay" in names and bool(groups.get("database")))
+    doubts = {name: found for name in names if (found := [*misspelt([name]), *_misplaced(name, tiers, database)])}
     for name in sorted(unused(doubts, hosts, role_variables()) if doubts else ()):
         yield from doubts[name]
 
 
-def _misplaced(name: str, tiers: Mapping[str, Collection[str]], names: Collection[str]) -> Iterator[str]:
+def _misplaced(name: str, tiers: Mapping[str, Collection[str]], database: bool) -> Iterator[str]:
     """Of our variables, those whose role does not run where they are set."""
     role = role_variables().get(name, "")
     for tier, seen in tiers.items():
         if GROUPS.get(role) == (tier,) and seen and name not in seen:
             yield f"{name} is set for no host of the group {tier}, where it is read. Set it there."
-    if role == "mariadb" and tiers["directors"] and "ha_web_database_vip" not in names:
-        yield f"{name} has no effect: the cluster has no database. For one, set ha_web_database_vip."
+    if role == "mariadb" and tiers["directors"] and not database:
+        yield (
+            f"{name} has no effect: the cluster has no database. For one, put hosts into the group database, and set "
+            "ha_web_database_vip unless they are in an overlay."
+        )

@@ -11,8 +11,9 @@
       lvs.ha_web.assert:
         that: ha_web_database_vip is defined
         fail_msg: >-
-          {{ inventory_hostname }} is a member of a database, and ha_web_database_vip is not set. Nothing was changed.
-          Set it again, or to false to stop the database.
+          {{ inventory_hostname }} is a member of a database, and
+          {{ 'the group database is empty' if ha_web_topology.overlay.network else 'ha_web_database_vip is not set' }}.
+          Nothing was changed. Undo that, or set ha_web_database_vip: false to stop the database.
       when: ha_web_topology.database.members | length == 0
 
     - name: Read the state of a former member

@@ -15,6 +15,8 @@
     - name: Check that the cluster has a database
       lvs.ha_web.assert:
         that: "'ha_web_database' in groups"
-        fail_msg: The cluster has no database. Put hosts into the group database, and set ha_web_database_vip.
+        fail_msg: >-
+          The cluster has no database. Put hosts into the group database, and set ha_web_database_vip unless they are
+          in an overlay.
       run_once: true
       any_errors_fatal: true

@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ...module_utils._track_paths import STORAGE_UNHEALTHY, mute_file
+from .._inventory import overlay_addresses
 
 Values = Mapping[str, Any]
 # What routers track, and the key of the topology that defines it.
@@ -124,11 +125,13 @@ def vrid_errors(topology: Values, host: str, speakers: Sequence[Values]) -> Iter
             )
 
 
-def hosts_of(services: Sequence[Values], hostvars: Values, groups: Mapping[str, Sequence[str]]) -> list[str]:
+def hosts_of(services: Sequence[Values], hostvars: Values, topology: Values) -> list[str]:
     """Return the hosts of the inventory that are destinations of these IPVS services."""
     addresses = {one["address"] for service in services for one in service["destinations"]}
+    groups, inner = topology["groups"], overlay_addresses(hostvars, topology)
     return [
         host
         for host in (*groups.get("web", ()), *groups.get("servers", ()), *groups.get("retired", ()))
-        if addresses & {hostvars[host].get(key, host) for key in ("ha_web_address", "ha_web_address6", "ansible_host")}
+        if inner.get(host) in addresses
+        or addresses & {hostvars[host].get(key, host) for key in ("ha_web_address", "ha_web_address6", "ansible_host")}
     ]

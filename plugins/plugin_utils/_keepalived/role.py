@@ -34,7 +34,7 @@ def configure(
         return {"errors": ""}
     found = describe(topology, host, boolean(role["preempt"], strict=False))
     found["readiness"] = readiness(states, host, peers)
-    found["leaving_hosts"] = hosts_of(leaving, role.hostvars, topology["groups"]) if leaving else []
+    found["leaving_hosts"] = hosts_of(leaving, role.hostvars, topology) if leaving else []
     if heard is not None:
         routers = routers_of(topology, host)
         places = [(str(one["members"][host]["interface"] or role["interface"]), one["vrid"]) for one in routers]

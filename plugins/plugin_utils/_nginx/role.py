@@ -19,7 +19,7 @@ from .._apache.role import virtual_hosts
 from .._application import derived, uploads
 from .._certificates import Pair
 from .._fields import Problems, named
-from .._inventory import inventory, plain
+from .._inventory import inventory, overlay_addresses, plain
 from .._role import Role
 from .._topology.model import family
 from . import declaration, rules
@@ -52,7 +52,7 @@ def configure(
         values["apache_tls_port"] = 0
     values["listeners"] = _with_acme_listeners(role, values)
     pending = in_transition and _apply_transition(role, values)
-    declared, pairs, errors = _read(values, role.hostvars)
+    declared, pairs, errors = _read(values, role.hostvars, role.topology)
     return {
         "errors": errors,
         "listeners": values["listeners"],
@@ -87,7 +87,7 @@ def check_cluster(role: Role, problems: Problems) -> None:
 
 
 def doubts(role: Role) -> Iterator[Problem]:
-    declared = _declared(_values(role), role.hostvars)[0]
+    declared = _declared(_values(role), role.hostvars, role.topology)[0]
     hosts = virtual_hosts(role.other("apache"))
     usual_root = role.variable("ha_web_document_root", declaration.DEFAULTS["document_root"])
     directors = [role.topology["nodes"][name]["address"] for name in role.topology["groups"]["directors"]]
@@ -98,7 +98,7 @@ def doubts(role: Role) -> Iterator[Problem]:
 
 
 def nginx_errors(values: Values, hostvars: Values | None = None) -> str:
-    return _read(plain(values), hostvars or {})[2]
+    return _read(plain(values), hostvars or {}, {})[2]
 
 
 def nginx_certificates(values: Values, hostvars: Values | None = None) -> list[dict[str, str]]:
@@ -192,20 +192,20 @@ def _apply_transition(role: Role, values: dict[str, Any]) -> bool:
     return any(transition.values())
 
 
-def _declared(values: Values, hostvars: Values) -> tuple[Declaration, list[Problem]]:
-    known = inventory(hostvars, {})
-    return declaration.read(values, lambda host: str(known.address(host)) if host in hostvars else "")
+def _declared(values: Values, hostvars: Values, topology: Values) -> tuple[Declaration, list[Problem]]:
+    known, inner = inventory(hostvars, {}), overlay_addresses(hostvars, topology)
+    return declaration.read(values, lambda host: inner.get(host) or (known.address(host) if host in hostvars else ""))
 
 
-def _read(values: Values, hostvars: Values) -> tuple[Declaration, list[Pair], str]:
-    declared, problems = _declared(values, hostvars)
+def _read(values: Values, hostvars: Values, topology: Values) -> tuple[Declaration, list[Pair], str]:
+    declared, problems = _declared(values, hostvars, topology)
     pairs, of_certificates = _certificates.read(declared.sites)
     problems = [*(problems or rules.validate(declared)), *of_certificates]
     return declared, pairs, report(problems, "the settings of nginx", "nothing was changed") if problems else ""
 
 
 def _read_valid(values: Values, hostvars: Values | None) -> tuple[Declaration, list[Pair]]:
-    declared, pairs, errors = _read(plain(values), hostvars or {})
+    declared, pairs, errors = _read(plain(values), hostvars or {}, {})
     if errors:
         raise AnsibleFilterError(errors)
     return declared, pairs

@@ -84,6 +84,10 @@ def _number(inventory: Inventory, host: str) -> int:
     return addresses.number_of(host)
 
 
+def inner_address(inventory: Inventory, network: str, host: str) -> str:
+    return str(IPv4Network(network)[_number(inventory, host)])
+
+
 def inside(inventory: Inventory, overlay: Overlay) -> Inventory:
     """Return the inventory of the same hosts on one layer 2 network, which is all that the tiers know of."""
     if not overlay.network:
@@ -97,7 +101,7 @@ def inside(inventory: Inventory, overlay: Overlay) -> Inventory:
 
     def value_of(host: str, variable: str) -> Any:
         if variable == "ha_web_address":
-            return f"{network[_number(inventory, host)]}/{addresses.PREFIX}"
+            return f"{inner_address(inventory, overlay.network, host)}/{addresses.PREFIX}"
         if variable in fixed:
             return fixed[variable]
         return defaults[variable] if variable in unset else inventory.read(host, variable)

@@ -12,7 +12,7 @@ from ansible_collections.lvs.ha_web.plugins.plugin_utils._keepalived.host import
     vrid_errors,
 )
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
-from unit.support.topology_inventories import VIP, short
+from unit.support.topology_inventories import RENTED, VIP, rented, short
 
 # The directors' VIPs and peers are the same beside a router with hosts of its own.
 DB = {"name": "db", "hosts": ["lvs2", "web1"], "vips": ["192.0.2.110"]}
@@ -57,4 +57,11 @@ def test_a_stranger_with_our_vrid(source, vrid, taken):
 def test_hosts_by_address_and_by_host_name():
     hosts = {"a": {"ansible_host": "192.0.2.1"}, "b": {"ha_web_address": "192.0.2.2"}, "192.0.2.3": {}}
     leaving = [{"destinations": [{"address": "192.0.2.2"}, {"address": "192.0.2.3"}]}]
-    assert hosts_of(leaving, hosts, {"web": ["a", "192.0.2.3"], "retired": ["b"]}) == ["192.0.2.3", "b"]
+    assert hosts_of(leaving, hosts, {"groups": {"web": ["a", "192.0.2.3"], "retired": ["b"]}}) == ["192.0.2.3", "b"]
+
+
+def test_hosts_of_an_overlay_by_their_inner_addresses():
+    hosts = {name: {"ansible_host": address} for name, address in RENTED.items()}
+    topology = build(rented({"host1": RENTED["host1"]}, hosts=hosts, groups={"retired": ["host2", "host3"]})).as_dict()
+    leaving = [{"destinations": [{"address": "10.213.3.62"}, {"address": "10.213.14.202"}]}]
+    assert hosts_of(leaving, hosts, topology) == ["host1", "host3"]

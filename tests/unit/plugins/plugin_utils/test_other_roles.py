@@ -104,6 +104,11 @@ def test_variables_of_a_database_that_is_not_there_are_told() -> None:
     assert "the cluster has no database" in words
 
 
+def test_database_in_an_overlay_needs_no_vip() -> None:
+    groups = dict.fromkeys(("directors", "web", "database"), ("host1",))
+    assert list(unread_variables(groups, lambda _host: {"ha_web_overlay": True, "mariadb_settings": {}})) == []
+
+
 @pytest.mark.parametrize("release", sorted(REPO.glob("tests/releases/*.tar.gz")), ids=lambda path: path.name)
 def test_variables_of_former_releases_are_not_told(release: Path) -> None:
     with tarfile.open(release) as archive:

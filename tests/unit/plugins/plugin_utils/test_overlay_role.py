@@ -2,9 +2,13 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 """What the role overlay makes of the hosts' answers."""
 
+import re
+
 import pytest
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._nginx import role as nginx
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._overlay import host, links
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
+from unit.support.role_variables import role
 from unit.support.topology_inventories import FLOATING, RENTED, rented
 
 PUBLIC = RENTED["host1"]
@@ -72,3 +76,15 @@ def test_mtu_grows_only_when_all_links_are_known(size, whole, expected):
 def test_bad_link_stops_only_new_hosts(link, words):
     new, old = (links.verdict(pair(*link, serving=serving), 51820, 5) for serving in (False, True))
     assert (new["errors"].count(words), new["warnings"], old["errors"], old["warnings"].count(words)) == (1, "", "", 1)
+
+
+def test_nginx_reaches_the_hosts_of_a_pool_within_the_overlay():
+    hostvars = {name: {"ansible_host": address} for name, address in {**RENTED, "backend": "192.0.2.77"}.items()}
+    variables = {
+        "inventory_hostname": "host1",
+        "hostvars": hostvars,
+        "ha_web_topology": build(rented()).as_dict(),
+        "nginx_pools": [{"name": "api", "servers": ["host2:8080", "backend:8080"]}],
+    }
+    text = "\n".join(nginx.configure(role("nginx", **variables))["lines"])
+    assert re.findall(r"server (\S+):8080", text.partition("upstream api")[2])[:2] == ["10.213.9.216", "192.0.2.77"]
