@@ -243,6 +243,12 @@ def monitor_urls(topology: Mapping[str, Any]) -> list[str]:
     return [url(address, monitor["port"]) for address in dict.fromkeys([*vips, *(one[0] for one in found)])]
 
 
+def _origin(topology: Mapping[str, Any]) -> dict[str, str]:
+    """Return what a mail says of its cluster. All overlays have the same VIP."""
+    entrances = topology["overlay"]["entrances"]
+    return {"url": monitor_urls(topology)[0], **({"cluster": entrances[0]} if entrances else {})}
+
+
 def configuration(
     topology: Mapping[str, Any],
     groups: Mapping[str, Sequence[str]],
@@ -285,7 +291,7 @@ def configuration(
         "standby_file": topology["standby_file"],
         "shares": [{"path": one["mount"], "server": one["server"]} for one in topology["shares"]],
         **({"database_vip": database["vip"]} if database["members"] else {}),
-        **({"mail": {**mail, "url": monitor_urls(topology)[0]}} if (mail := _mail(Problems(), values)) else {}),
+        **({"mail": {**mail, **_origin(topology)}} if (mail := _mail(Problems(), values)) else {}),
         **({"scheduler": True} if topology["scheduler"]["version"] else {}),
         **({"floating_address": floating} if (floating := topology["overlay"]["floating_address"]) else {}),
         "volumes": [volume_of(one["share"]) for one in topology["replicated_storage"]["volumes"]],

@@ -42,7 +42,7 @@ def configure(role: Role, *, of_playbook: bool = False, answers: Answers | None 
     settings = replace(
         given,
         wait=None if vip else _TURN_S * list(topology["groups"]["web"]).index(role.host),
-        vip=min((one for router in topology["virtual_routers"] for one in router["vips"]), default=""),
+        vip=_known_as(topology),
         # The members' certificate is their own authority.
         login={**login, "ssl": "1", "ssl-verify-server-cert": "0"} if vip else {},
         databases=list(topology["backup"]["databases"]),
@@ -94,6 +94,13 @@ def scheduled_tasks(role: Role) -> list[dict[str, Any]]:
     servers = "one" if role.topology["database"]["vip"] else "all"
     backup = {**declared.tasks["backup"], "backs_up": list(_shares(role).values())}
     return [{**task, "servers": servers} for task in (backup, declared.tasks["proof"])]
+
+
+def _known_as(topology: Mapping[str, Any]) -> str:
+    """Return the address that tells a site from its copy. All overlays have the same VIP."""
+    if (overlay := topology["overlay"])["network"]:
+        return str(overlay["floating_address"] or "+".join(sorted(overlay["entrances"])))
+    return str(min((one for router in topology["virtual_routers"] for one in router["vips"]), default=""))
 
 
 def _shares(role: Role) -> dict[str, str]:

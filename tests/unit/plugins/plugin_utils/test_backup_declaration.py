@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._backup.role import configure, scheduled_tasks
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from unit.support.role_variables import role
-from unit.support.topology_inventories import report_of, short
+from unit.support.topology_inventories import FLOATING, report_of, short
 
 SECRET = "hunter2"
 KEY = f"-----BEGIN OPENSSH PRIVATE KEY-----\r\n{SECRET}\r\n-----END OPENSSH PRIVATE KEY-----"
@@ -99,6 +99,16 @@ def test_all_is_backed_up_and_the_topology_has_no_secret():
     backup, proof = scheduled_tasks(known)
     assert (backup["servers"], backup["user"], backup["backs_up"]) == ("one", "root", ["/srv/ha-web/shared"])
     assert (proof["name"], proof["missed"]) == ("backup-proof", "run")
+
+
+def test_copy_on_other_rented_hosts_is_another_site():
+    def known_as(address, floating=None):
+        host = {"web1": address}
+        overlay = {"ha_web_vip": None, "ha_web_overlay": True, "ha_web_floating_address": floating}
+        return settings({}, directors=host, web=host, **overlay)["vip"]
+
+    assert known_as("192.0.2.1") != known_as("192.0.2.2")
+    assert known_as("192.0.2.1", FLOATING) == known_as("192.0.2.2", FLOATING) != known_as("192.0.2.2")
 
 
 def test_without_a_database_all_servers_take_turns():

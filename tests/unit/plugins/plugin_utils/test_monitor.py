@@ -17,9 +17,10 @@ from ansible_collections.lvs.ha_web.plugins.plugin_utils._monitor import (
     monitor_urls,
     problems,
 )
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from unit.support.certificates import KEY_TEXT, OTHER_KEY_TEXT, certificate
 from unit.support.monitor_examples import GROUPS, VALUES, topology
-from unit.support.topology_inventories import service
+from unit.support.topology_inventories import FLOATING, rented, service
 
 PASSWORD = "correct horse battery"
 HASH = "$6$saltsalt$" + "x" * 86
@@ -285,6 +286,12 @@ def test_people_go_to_vips_first() -> None:
 def test_mail_goes_through_the_usual_relay(mail: Any, usual: str | None, relay: tuple[str, int]) -> None:
     made = configuration(topology(), GROUPS, "lvs1", {**VALUES, "mail": mail, "mail_relay": usual})["mail"]
     assert (made["to"], made["relay"], made["port"]) == (["ops@example.org"], *relay)
+
+
+def test_mail_names_rented_hosts_by_their_public_address() -> None:
+    made = build(rented(ha_web_floating_address=FLOATING)).as_dict()
+    mail = configuration(made, made["groups"], "host1", {**VALUES, "mail": "ops@example.org"})["mail"]
+    assert mail["cluster"] == FLOATING["address"]
 
 
 @pytest.mark.parametrize("mail", ["ops", True, "a@b\nBcc: c@d", {"relay": "b"}, {"to": "a@b", "relay": "mail:25"}])

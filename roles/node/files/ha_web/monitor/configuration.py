@@ -86,6 +86,7 @@ class Mail:
     relay: str
     port: int
     url: str  # of the page
+    cluster: str = ""  # its name in subjects, if that is not the VIP
 
 
 @dataclass(frozen=True)

@@ -106,7 +106,7 @@ class Mailer:
         cluster = next((vip for router in self._configuration.routers for vip in router.vips), own)
         message = EmailMessage()
         message["From"], message["To"] = self._sender, ", ".join(self._mail.to)
-        message["Subject"] = subject(f"[{cluster}] {letter.subject}")
+        message["Subject"] = subject(f"[{self._mail.cluster or cluster}] {letter.subject}")
         message["Date"], message["Message-ID"] = formatdate(localtime=True), make_msgid(domain=self._host)
         message["Auto-Submitted"] = "auto-generated"
         message.set_content(f"{letter.body}\nSent by the monitor on {own}: {self._mail.url}\n", cte="quoted-printable")
