@@ -13,18 +13,22 @@ from typing import Any
 from .._command import output_of, run
 from .layout import INTERFACE, KEYS, SETTINGS, TUNNEL
 
-_RECORDS = Path("/var/lib/ha-web/found")
-_ROLES_WITH_ADDRESSES = ("keepalived", "realserver", "mariadb", "garbd", "glusterfs", "nfs")
+_RECORDS = "var/lib/ha-web/found"
+# What a host has while it serves at its address. A retired one keeps the records of realserver and nfs.
+_SERVES = (
+    *(f"{_RECORDS}/{role}" for role in ("keepalived", "mariadb", "garbd", "glusterfs")),
+    *(f"etc/systemd/system/multi-user.target.wants/ha-web-{unit}@*" for unit in ("vip", "nat", "tunnel")),
+    "etc/exports.d/ha-web.exports",
+)
 
 
 def read() -> dict[str, Any]:
-    recorded = {one.name for one in _RECORDS.glob("*")}
     routes = [one for one in _ip("route") if one.get("dev") not in (INTERFACE, TUNNEL)]
     return {
         "key": run(["sh", "-c", f"wg pubkey <{KEYS}/private.key"])[1].strip(),
         "settings": dict(re.findall(r"(?m)^(\w+)=(.*)", _text(Path(SETTINGS)))),
         "peers": {one.stem: _text(one).partition(" ")[0] for one in Path(KEYS).glob("*.peer")},
-        "deployed_without": "overlay" not in recorded and not recorded.isdisjoint(_ROLES_WITH_ADDRESSES),
+        "deployed_without": deployed_without(Path("/")),
         "serving": Path("/etc/ha-web/node.json").exists(),
         "addresses": {one["local"]: link["ifname"] for link in _ip("address") for one in link["addr_info"]},
         "default_source": _default_source(),
@@ -32,6 +36,11 @@ def read() -> dict[str, Any]:
         "udp_ports": _listening("--udp"),
         "ssh_ports": _listening("--tcp", '"sshd"'),
     }
+
+
+def deployed_without(root: Path) -> bool:
+    """Tell whether the host serves in a cluster that has no overlay."""
+    return not (root / _RECORDS / "overlay").exists() and any(any(root.glob(one)) for one in _SERVES)
 
 
 def _text(file: Path) -> str:
