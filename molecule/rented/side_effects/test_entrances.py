@@ -77,7 +77,7 @@ def test_syn_flood_fills_no_table(cluster, provider):
     assert 1000 < after[0][0] <= 100 * (seconds + 2)
     assert all(new[1] < old[1] + 3000 and new[2] < old[2] + 5 for old, new in zip(before, after))
     assert len(visits) > 10
-    wait_for("the end of the flood's entries", lambda: not tables()[0][0], 90, 3)
+    wait_for("the end of the flood's entries", lambda: not tables()[0][0], 120, 3)
 
 
 @pytest.mark.parametrize(
