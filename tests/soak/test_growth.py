@@ -228,3 +228,5 @@ def test_backup_comes_back_on_one_host(site):
     Provider(site.cluster).api(holder="")
     site.run("backup_restore", restore_site=True)
     cluster.python(cluster.client, people.PROGRAM, "again", people.address(cluster), site.filled)
+    # The floating address is the same, so the old site goes on in the repository.
+    assert "(this cluster)" in cluster.run("host5", "ha-web-backup list")
