@@ -50,17 +50,17 @@ class RefusedError(Exception):
 class Browser:
     """Somebody with cookies."""
 
-    def __init__(self, address: str, site: str = SITE) -> None:
-        self._address, self._site = address, site
+    def __init__(self, address: str, site: str = SITE, patience: float = PATIENCE_S) -> None:
+        self._address, self._site, self._patience = address, site, patience
         self.cookies: dict[str, str] = {}
         self.nonce = ""
 
     def ask(self, path: str, body: bytes | None = None, headers: dict[str, str] | None = None) -> bytes:
-        connection = http.client.HTTPConnection(self._address.removeprefix("https://"), timeout=PATIENCE_S)
+        connection = http.client.HTTPConnection(self._address.removeprefix("https://"), timeout=self._patience)
         cookies = "; ".join(f"{name}={value}" for name, value in dict(self.cookies).items())
         try:
             if self._address.startswith("https://"):
-                plain = socket.create_connection((connection.host, 443), PATIENCE_S)
+                plain = socket.create_connection((connection.host, 443), self._patience)
                 connection.sock = ssl.create_default_context(cafile=ROOTS).wrap_socket(
                     plain, server_hostname=self._site
                 )
@@ -203,7 +203,8 @@ def uploads(address: str, printed: str, times: str, at_once: str) -> None:
 
 
 def large(address: str, size: str) -> None:
-    editor = Browser(address)
+    """WordPress reads a new file four times in pieces of 8 KiB, and FUSE is slow on the lab's kernel."""
+    editor = Browser(address, patience=3 * PATIENCE_S)
     editor.log_in()
     editor.download(upload := editor.upload("large", int(size)))
     print(upload)
