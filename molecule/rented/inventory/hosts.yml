@@ -53,6 +53,8 @@ all:
     ansible_connection: docker
     # All nodes share one processor: what serves goes before what deploys.
     ansible_python_interpreter: /usr/bin/nice -n 19 /usr/bin/python3
+    # WordPress needs that processor for 30 to 60 s to store and inspect an upload of 12 MB.
+    ha_web_request_time: 180
     # Of a switchover. 100 requests a second fill that processor, and the playbook would get no time.
     ha_web_probe_rate: 10
     # So that a flood which the nodes' one processor can make exceeds it.
