@@ -141,7 +141,7 @@ bench-pages: venv ## WordPress through the VIP, with and without its cache, besi
 bench-visits: venv ## CPU time of pictures, visits, sessions and uploads on three hosts, beside one plain server (30 minutes)
 	@$(LAB) run .venv/bin/python -m lab.bench.visits $(ARGS)
 
-bench-overlay: venv ## what the overlay of rented hosts costs a visit, beside a cluster without it (35 minutes)
+bench-overlay: venv ## what the overlay of rented hosts costs a visit, beside a cluster without it (an hour)
 	@$(LAB) run .venv/bin/python -m lab.bench.overlay
 
 bench-idle: venv ## CPU time and memory of our services on idle hosts, beside a release: make bench-idle ARGS="--release 0.5.0"
