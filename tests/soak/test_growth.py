@@ -67,6 +67,12 @@ def servers(cluster, address):
     return {one.split()[1] for one in answers(cluster, address)}
 
 
+def log_in_anew(site, cluster):
+    """The newer WordPress hashes the password anew at a login, which ends the older logins."""
+    cookies, _nonce = json.loads(cluster.python(cluster.client, people.PROGRAM, "login", people.address(cluster)))
+    site.filled = json.dumps(json.loads(site.filled) | {"cookies": cookies})
+
+
 @pytest.mark.step
 def test_one_host_serves_and_says_that_it_has_no_stand_in(site):
     cluster = rent(site, "host1")
@@ -201,6 +207,7 @@ def test_port_changes_and_backups_are_added_under_visitors(site):
         site.run()
     assert crowd.failed() == []
     assert cluster.run("host2", "wg show hawebwg endpoints").count(":51999") == 2
+    log_in_anew(site, cluster)
     site.run("backups", backup_now=True, prove_now=True)
     status.wait_until(cluster, "host2", "a proved backup", lambda seen: seen["backups"]["proof"])
 
