@@ -23,7 +23,7 @@ from .ipvs import table
 from .visits import KINDS
 
 ROUNDS, _IDLE_S = 5, 10
-# Multiples of three, so that each server gets the same share. A series outlasts the 10 s between GlusterFS' heal checks.
+# Multiples of three, so that each server gets the same share. A series spans GlusterFS' heal interval of 10 s.
 _TIMES = {"visit": 45, "cached visit": 120}
 _USAGE = "head -n 1 /proc/stat; grep user_usec /sys/fs/cgroup/cpu.stat"
 _IDLE = "a second without requests"
