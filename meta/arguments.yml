@@ -241,7 +241,7 @@ rehearse_failover:
       default: false
     rehearse_kill:
       description: What to break. By default V(keepalived), with O(node) V(interface).
-      choices: [keepalived, interface, host]
+      choices: [keepalived, interface, loss, host]
       mistaken: [fault]
     node:
       description: The host to break. By default the holder of the VIP.
@@ -296,7 +296,7 @@ rehearse_failover:
       default: 2
     rehearse_down_s:
       description: >-
-        When the host brings its link up by itself. With a longer bound than VRRP's, 5 s after that at the earliest.
+        When the host mends its link by itself. With a longer bound than VRRP's, 5 s after that at the earliest.
       type: float
       min: 2
       max: 600

@@ -31,6 +31,10 @@
           - broken: "{{ run_installs == (run_line != '') }}"
             words: Give either a command, as in -e "command='php artisan about'", or -e install=true.
 
+    - name: Leave out hosts in quarantine
+      ansible.builtin.include_tasks: tasks/check_quarantine.yml
+      when: inventory_hostname in ha_web_topology.quarantine
+
     - name: Run the command
       ansible.builtin.include_role:
         name: lvs.ha_web.application

@@ -7,6 +7,16 @@
   hosts: "{{ groups | lvs.ha_web.cluster_groups(retired=true) }}"
   gather_facts: false
   tasks:
+    - name: Look for hosts in quarantine
+      ansible.builtin.include_tasks:
+        file: ../tasks/check_quarantine.yml
+        apply: {tags: [always]}
+      vars:
+        updates_all: "{{ 'all' in ansible_run_tags and not ansible_skip_tags }}"
+      tags: [always]
+      when: ha_web_topology.groups.database + ha_web_topology.groups.replicated_storage != []
+        and 'uninstall' not in ansible_run_tags
+
     # A module would need disk space itself.
     - name: Check that the host answers, and that its disk is writable
       lvs.ha_web.sh:

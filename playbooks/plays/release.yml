@@ -21,6 +21,10 @@
           - broken: "{{ __missing }}"
             words: The limit leaves out {{ __missing }}, and all web servers switch together. Run it without.
 
+    - name: Leave out hosts in quarantine
+      ansible.builtin.include_tasks: ../tasks/check_quarantine.yml
+      when: inventory_hostname in ha_web_topology.quarantine
+
     # Else Ansible would take a server with a full disk for one that is off.
     - name: Test the disk
       lvs.ha_web.sh:

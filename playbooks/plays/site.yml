@@ -27,6 +27,9 @@
 - name: Open the firewalls
   ansible.builtin.import_playbook: open.yml
   vars: *prepared
+- name: Hold back a host from a snapshot
+  ansible.builtin.import_playbook: quarantine/open.yml
+  vars: *prepared
 - name: Deploy the overlay
   ansible.builtin.import_playbook: overlay/deploy.yml
   vars: *prepared
@@ -46,6 +49,8 @@
 - name: Change the users of applications
   ansible.builtin.import_playbook: users.yml
   vars: *prepared
+- name: Admit a host from a snapshot
+  ansible.builtin.import_playbook: quarantine/admit.yml
 - name: Deploy directors
   ansible.builtin.import_playbook: directors.yml
   vars: *prepared
@@ -64,6 +69,9 @@
   vars: *prepared
 - name: Finish the changes of storage
   ansible.builtin.import_playbook: storage/close.yml
+  vars: *prepared
+- name: Deploy the quarantine
+  ansible.builtin.import_playbook: quarantine/deploy.yml
   vars: *prepared
 - name: Deploy monitoring
   ansible.builtin.import_playbook: monitor.yml

@@ -17,6 +17,8 @@ FOLDER = "/var/lib/ha-web/track"
 STANDBY = f"{FOLDER}/director/standby"
 # Holds 1, and exists only while a web server lacks storage that it needs.
 STORAGE_UNHEALTHY = "/run/ha-web/storage-unhealthy"
+# Names a mount that does not answer, and exists only then.
+STORAGE_SILENT = "/run/ha-web/storage-silent"
 MUTE_FOLDER = "/var/lib/ha-web/vrrp"
 
 _FILE_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._:-]*")

@@ -10,6 +10,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
+from ..module_utils import _quarantine
 from ..module_utils._galera.layout import FIGURES
 from ..module_utils._glusterfs.layout import RUN
 from ..module_utils._metrics import TEXTFILES
@@ -23,7 +24,7 @@ from ._topology.tiers import INVENTORY_GROUPS, TIERS, exporters
 # The monitor requests these, and a request for a disabled collector returns nothing at all.
 _REQUIRED = ("filesystem", "loadavg", "netdev", "textfile", "time")
 # Where the watchers of tiers write.
-_WATCHED = {"database": posixpath.dirname(FIGURES), "replicated_storage": RUN}
+_WATCHED = {"database": posixpath.dirname(FIGURES), "replicated_storage": RUN, "quarantine": _quarantine.RUN}
 # A file system whose server is gone would block the scrape.
 _NO_FILE_SYSTEMS = (
     "^(autofs|binfmt_misc|bpf|ceph|cgroup2?|configfs|debugfs|devpts|devtmpfs|fuse.*|hugetlbfs|iso9660|mqueue|nfs4?|nfsd"
@@ -94,7 +95,7 @@ def _links(role: Role) -> list[dict[str, str]]:
 
     A watcher's file comes and goes with its daemon, and a link to the file itself would be an error in each scrape.
     """
-    watched = {tier: folder for tier, folder in _WATCHED.items() if tier in role.node["tiers"]}
+    watched = {tier: folder for tier, folder in _WATCHED.items() if tier in (*role.node["tiers"], *role.node["roles"])}
     folders = {"node": role.variable("__exporter_textfiles"), **watched} if watched else {}
     return [{"path": f"{role.variable('__exporter_links')}/{name}", "src": src} for name, src in folders.items()]
 

@@ -15,6 +15,7 @@ from .measure.storage import BRICKS, WITHOUT_GEOREPLICATION
 from .settings import IN_NODES, REPO
 from .tools import applications, galaxy
 
+HOSTS = REPO / "tests/soak/visits/hosts.yml"
 PICTURES = 20_000
 # Where WordPress puts new uploads.
 MONTH = time.strftime("%Y/%m", time.gmtime())
@@ -24,8 +25,10 @@ SEED = IN_NODES / "seed_pictures.py"
 
 
 class VisitedSite(EditedSite):
-    def __init__(self, name: str = "visits") -> None:
-        super().__init__(name, REPO / "tests/soak/visits/hosts.yml")
+    pictures = PICTURES
+
+    def __init__(self, name: str = "visits", hosts: Path = HOSTS) -> None:
+        super().__init__(name, hosts)
         self.blog = self.variables["ha_web_applications"][0]
         self.blog["source"] = str(applications.archive("wordpress"))
         self.blog["files"] = {"count.php": (IN_NODES / "count.php").read_text()}
@@ -46,5 +49,5 @@ class VisitedSite(EditedSite):
         cluster.run(cluster.web[0], f"runuser --user www-data -- mkdir --parents {MOUNT}/{MONTH}")
         for host in cluster.web:
             cluster.run(host, f"chattr -S {folders}")
-            cluster.python(host, SEED, f"{BRICK}/{MONTH}", PICTURES, BRICK)
+            cluster.python(host, SEED, f"{BRICK}/{MONTH}", self.pictures, BRICK)
             cluster.run(host, f"chattr +S {folders} && cd {BRICK}/.glusterfs && chattr +S ??/?? && sync")

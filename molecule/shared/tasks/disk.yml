@@ -16,6 +16,7 @@
     mode: "0644"
     content: |
       [Unit]
+      DefaultDependencies={{ 'no' if disk_unit is match('systemd-') else 'yes' }}
       Before={{ disk_unit }}.service
       [Service]
       Type=oneshot

@@ -20,7 +20,7 @@
     cmd: |
       set -e
       if systemctl is-active --quiet ha-web-rehearsal-down; then
-        echo "An earlier rehearsal still has an interface down here, which comes up by itself." >&2
+        echo "An earlier rehearsal still disturbs a link here. That ends by itself." >&2
         exit 1
       fi
       systemctl stop {{ __rehearse_watch }} 2>/dev/null || true

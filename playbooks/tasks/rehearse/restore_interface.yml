@@ -6,7 +6,7 @@
     timeout: "{{ (__rehearse_plan.down_s + 120) | int }}"
   delegate_to: "{{ __rehearse_plan.node }}"
 
-- name: Bring the interface up
+- name: Restore the link
   ansible.builtin.shell:
     cmd: |
       set -e

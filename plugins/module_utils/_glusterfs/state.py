@@ -18,6 +18,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from .._quarantine import OUTDATED
 from .layout import PREFIX, SAVED_DIRECTORY, STATUS, WORKING_DIRECTORY
 
 _GET_FLAGS, _SYNCHRONOUS = 0x80086601, 0x8
@@ -87,7 +88,7 @@ def bricks(root: Path) -> dict[str, dict[str, Any]]:
 
 
 def _brick(folder: Path) -> dict[str, Any]:
-    found, volume = folder.stat(), ""
+    found, volume, restored = folder.stat(), "", (folder / OUTDATED).exists()
     with suppress(OSError, ValueError):
         volume = str(uuid.UUID(bytes=os.getxattr(folder, "trusted.glusterfs.volume-id")))
     owners, groups = [str(found.st_uid)], [str(found.st_gid)]
@@ -96,7 +97,9 @@ def _brick(folder: Path) -> dict[str, Any]:
     with suppress(KeyError):
         groups.append(grp.getgrgid(found.st_gid).gr_name)
     return {
-        "id": volume,
+        # One from a snapshot is no copy of its volume.
+        "id": "" if restored else volume,
+        "restored": restored,
         "empty": not any(name != "lost+found" for name in os.listdir(folder)),
         "owner": owners,
         "group": groups,

@@ -80,6 +80,7 @@ class Plan:
             "new": [one["share"] for name, one in self._shares.items() if name not in self._volumes],
             "new_pool": not self._volumes,
             "replaced": [old for name in self._volumes for old, _new in self._replacements(name)],
+            "restored": {host: self._restored(host) for host in self._states},
             "growing": self._growing(),
             "peer_ids": [peer_id(one) for one in self._hosts.values()],
             "probing": self._probing(),
@@ -131,6 +132,11 @@ class Plan:
             if self._brick(host, volume) not in known["bricks"]
             or state["bricks"].get(self._path(host, volume), {}).get("id") != known["id"]
         ]
+
+    def _restored(self, host: str) -> list[str]:
+        """Return its bricks that come from a snapshot. They are set aside, and replaced."""
+        paths = (self._path(host, name) for name in self._volumes)
+        return [path for path in paths if self._states[host]["bricks"].get(path, {}).get("restored")]
 
     def _grows(self, volume: str) -> bool:
         return len(self._volumes[volume]["bricks"]) < len(self._hosts)
@@ -264,7 +270,8 @@ class Plan:
         for name in self._names():
             for host in self._without_copy(name):
                 path = self._path(host, name)
-                if not self._states[host]["bricks"].get(path, {"empty": True})["empty"]:
+                empty = self._states[host]["bricks"].get(path, {"empty": True})["empty"]
+                if not empty and path not in self._restored(host):
                     then = "The other hosts fill it again" if name in self._volumes else "The share then begins empty"
                     yield Problem(
                         host,

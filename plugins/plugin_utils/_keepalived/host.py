@@ -8,8 +8,10 @@ import hashlib
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from ...module_utils._quarantine import DIRECTOR_FILE, WRITER_FILE
 from ...module_utils._track_paths import STORAGE_UNHEALTHY, mute_file
 from .._inventory import overlay_addresses
+from .._topology.database.tier import ROUTER as DATABASE_ROUTER
 
 Values = Mapping[str, Any]
 # What routers track, and the key of the topology that defines it.
@@ -40,7 +42,15 @@ def describe(topology: Values, host: str, preempt: bool) -> dict[str, Any]:
         "preempts": bool(preempting),
         "track_files": track_files if director else [],
         "storage_file": STORAGE_UNHEALTHY if replicated else "",
+        "quarantine_files": dict(_quarantine_files(routers) if host in topology["quarantine"] else ()),
     }
+
+
+def _quarantine_files(routers: Sequence[Values]) -> Iterator[tuple[str, str]]:
+    """Yield routers, each with the track file that keeps this host from its VIPs."""
+    for one in routers:
+        if not one["own_hosts"] or one["name"] == DATABASE_ROUTER:
+            yield one["name"], WRITER_FILE if one["own_hosts"] else DIRECTOR_FILE
 
 
 def routers_of(topology: Values, host: str) -> list[Values]:

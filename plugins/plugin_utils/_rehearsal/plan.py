@@ -27,6 +27,9 @@ _CHECKS = "the time in which the health checks find a silent server"
 _UNNOTICED = "nothing, since no request needs this host"
 _DATABASE = (5.0, "the time in which the database goes on without a silent member")
 _FLOATING = (20.0, "10 s for the cluster, and 10 s for the provider to move the floating address")
+_QUARANTINE = (15.0, "the time in which a sick host is taken out")
+_QUARANTINE_AND_FLOATING = (25.0, "15 s to take a sick host out, and 10 s for the provider to move the floating address")
+_LOSS_PERCENT = 30
 _OF_DATA = {
     "database": _DATABASE,
     "arbitrator": _DATABASE,
@@ -171,6 +174,7 @@ class _Planner:
             "url": _url(entrance, service["port"], self.options.path),
             "probe": probe,
             "device": device,
+            "loss_percent": _LOSS_PERCENT,
             "bound_s": bound_s,
             "bound_by": reason,
             "preempt": self._preempts(router, director),
@@ -202,7 +206,9 @@ class _Planner:
         if self.options.kill == "keepalived":
             return
         if node == director and self.topology["overlay"]["floating_address"]:
-            yield _FLOATING
+            yield _QUARANTINE_AND_FLOATING if self.options.kill == "loss" else _FLOATING
+        if self.options.kill == "loss":
+            yield _QUARANTINE
         # A director that serves has a heartbeat, which is as fast as VRRP.
         if node != director and node in (server["name"] for server in service["real_servers"]):
             yield service["ejection_s"], _CHECKS
@@ -223,6 +229,8 @@ class _Planner:
     def _check_kill(self, node: str, director: str) -> None:
         if self.options.kill == "keepalived" and node != director:
             self.error(f"{node} does not hold the VIP, so nobody would miss its keepalived. Kill interface or host.")
+        if self.options.kill == "loss" and node not in self.topology["quarantine"]:
+            self.error(f"Nothing would take {node} out for a lossy link: see docs/sick-hosts.md. Kill interface or host.")
 
     def _preempts(self, router: Mapping[str, Any], director: str) -> bool:
         return self.directors[director].preempt if router["preempt"] is None else bool(router["preempt"])
@@ -379,6 +387,8 @@ def what(plan: Mapping[str, Any]) -> str:
         return f"all processes of keepalived on {node} are killed (SIGKILL)"
     if plan["kill"] == "interface":
         return f"interface {plan['device']} of {node} is taken down, and whatever else uses it with it"
+    if plan["kill"] == "loss":
+        return f"{node} loses {_LOSS_PERCENT}% of the packets that the other hosts send to it"
     if plan["power_off"]:
         return f"{node} loses its power: {plan['power_off']}"
     return f"{node} crashes and boots, and writes nothing to disk before: echo b > /proc/sysrq-trigger"
@@ -389,6 +399,8 @@ def _restored(plan: Mapping[str, Any]) -> str:
         return "systemd starts it again at once, or else this playbook does"
     if plan["kill"] == "interface":
         return f"{plan['node']} itself takes it up again after {plan['down_s']:g} s, or this playbook before"
+    if plan["kill"] == "loss":
+        return f"{plan['node']} itself ends that after {plan['down_s']:g} s, and returns after its probation"
     if plan["power_off"]:
         return f"this playbook gives it back: {plan['power_on']}"
     return f"it boots by itself; this playbook waits {plan['return_s']:g} s"

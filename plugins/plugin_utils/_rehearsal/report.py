@@ -215,6 +215,7 @@ def _events(plan: Mapping[str, Any], order: _Order, begun_at: float, ended_at: f
 _RESTORED = {
     "keepalived": "keepalived of {node} runs again",
     "interface": "interface {device} of {node} is up",
+    "loss": "{node} loses no more packets",
     "host": "{node} has power again",
 }
 

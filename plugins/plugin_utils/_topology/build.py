@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 
-from . import backup, scheduler
+from . import backup, quarantine, scheduler
 from .clusters import Groups, clusters, overlaps, without_web
 from .database import tier as database
 from .declared.inventory import Inventory, Reader
@@ -29,7 +29,13 @@ def build(inventory: Inventory) -> Topology:
     as_written = Reader(inventory)
     network = declared_overlay.read(as_written)
     reader = Reader(declared_overlay.inside(inventory, network))
-    stages = [scheduler.read, backup.read_tasks, *(tier.read for tier in _PACKAGES), backup.read_contents]
+    stages = [
+        scheduler.read,
+        backup.read_tasks,
+        *(tier.read for tier in _PACKAGES),
+        backup.read_contents,
+        quarantine.read,
+    ]
     declared = reader.declaration(stages)
     if network.network:
         declared.overlay = network
@@ -38,11 +44,12 @@ def build(inventory: Inventory) -> Topology:
     packages = (*_PACKAGES, overlay)
     if problems := as_written.problems() + reader.problems() + validate(declared, [tier.RULES for tier in packages]):
         raise TopologyError(problems)
-    topology = derive(declared, [tier.open_ports for tier in packages])
+    topology = derive(declared, [tier.open_ports for tier in (*packages, quarantine)])
     for tier in packages:
         tier.derive(topology, declared)
     scheduler.derive(topology, declared)
     backup.derive(topology, declared)
+    quarantine.derive(topology, declared)
     topology.single_points.update(single_points(declared))
     topology.summary.extend(f"single point of failure: {words}" for words in topology.single_points.values())
     return topology

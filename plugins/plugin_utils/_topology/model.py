@@ -739,6 +739,8 @@ class Topology:
     scheduler: Scheduler = field(default_factory=Scheduler)
     backup: Backup = field(default_factory=Backup)
     overlay: Overlay = field(default_factory=Overlay)
+    # The addresses of the hosts that watch each other.
+    quarantine: dict[str, str] = field(default_factory=dict)
     # Where nodes answer ha-web status; 0 for nowhere.
     status_port: int = 0
     # What the cluster would not survive, a sentence for each host or server.

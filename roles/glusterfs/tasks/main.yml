@@ -9,6 +9,10 @@
   ansible.builtin.import_role:
     name: lvs.ha_web.node
 
+- name: Set bricks from a snapshot aside
+  ansible.builtin.include_tasks: set_aside.yml
+  when: __glusterfs_plan.restored[inventory_hostname] | length > 0
+
 - name: Install GlusterFS, and admit new hosts and clients
   lvs.ha_web.ensure:
     role: "{{ __glusterfs_role | lvs.ha_web.footprint(__glusterfs_steps) }}"

@@ -20,8 +20,8 @@
     virtual_services: "{{ ha_web_topology.virtual_services }}"
     orders: "{{ __keepalived_ordered.results | map(attribute='orders', default={}) | combine }}"
 
-- name: Create keepalived's FIFOs
+- name: Create keepalived's FIFOs, and the folder of its volatile track files
   ansible.builtin.command:
     argv: [systemd-tmpfiles, --create, "{{ __keepalived_tmpfiles }}"]
-    creates: "{{ __keepalived_fifos.lvs }}"
-  when: ha_web_topology.monitor.enabled
+    creates: "{{ __keepalived_fifos.lvs if ha_web_topology.monitor.enabled else '/run/ha-web' }}"
+  when: ha_web_topology.monitor.enabled or inventory_hostname in ha_web_topology.quarantine

@@ -204,6 +204,21 @@ groups:
         for: 15s
         labels: {severity: warning}
         annotations: *words
+      - alert: HaWebQuarantined
+        expr: max without (text, remedy) (ha_web_finding{code="quarantined"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebSnapshot
+        expr: max without (text, remedy) (ha_web_finding{code="snapshot"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebSnapshots
+        expr: max without (text, remedy) (ha_web_finding{code="snapshots"})
+        for: 15s
+        labels: {severity: critical}
+        annotations: *words
       - alert: HaWebMailFailing
         expr: max without (text, remedy) (ha_web_finding{code="mail_failing"})
         for: 30s

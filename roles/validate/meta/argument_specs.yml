@@ -199,6 +199,12 @@ argument_specs:
             these are directors. 9443 by default.
         version_added: 0.3.0
         type: int
+      ha_web_quarantine:
+        description:
+          - Whether the hosts of a cluster with replicated data take a sick or outdated one out of service. True by
+            default.
+        version_added: 0.6.0
+        type: bool
       ha_web_status_port:
         description:
           - Port of the management addresses at which the hosts ask each other for C(ha-web status). 8850 by default, or

@@ -21,12 +21,13 @@ _RATE = 10
 def director_returns(cluster: Cluster, director: str, path: str) -> list[Sample]:
     """Cut a director off, and bring it back at the worst moment; return the requests around its return.
 
-    That is when it has just announced the VIP, with an empty pool, and its adverts still wait for ARP.
+    That is when it has just announced the VIP, with an empty pool, and its adverts still wait for ARP. With the
+    quarantine service it would give the VIP up.
     """
     card = cluster.run(director, "cat /sys/class/net/eth0/address").strip()
     servers = f"ipvsadm --list --numeric --tcp-service {cluster.endpoint} | tail --lines=+4"
     neighbour = f"ip neighbour show {cluster.vip}"
-    cluster.run(director, CUT)
+    cluster.run(director, f"systemctl stop ha-web-quarantine && {CUT}")
     try:
         wait_for("two holders of the VIP", lambda: len(cluster.holders()) == 2, 60)
         wait_for(f"an empty pool on {director}", lambda: not cluster.run(director, servers), 60)
@@ -38,5 +39,5 @@ def director_returns(cluster: Cluster, director: str, path: str) -> list[Sample]
             cluster.wait_until_healthy(120)
             load.wait_for_requests(_RATE)
     finally:
-        cluster.run(director, f"{MENDED}; true")
+        cluster.run(director, f"{MENDED}; systemctl start ha-web-quarantine")
     return load.samples(since)

@@ -9,6 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import NamedTuple
 
 from ..cluster import Cluster
+from ..measure import quarantine
 from ..measure.database import Database
 from ..measure.people import People, Request
 from ..measure.storage import BRICKS, Storage
@@ -88,6 +89,7 @@ def now(cluster: Cluster) -> float:
 
 
 def wait_until_whole(cluster: Cluster) -> None:
+    quarantine.wait_until_empty(cluster)
     Database(cluster).wait_until_whole(_JOIN_S)
     Storage(cluster).wait_until_whole()
     cluster.wait_until_healthy(120)

@@ -13,13 +13,16 @@ import json
 import os
 import random
 import signal
+import socket
+import ssl
 import sys
 import threading
 import time
 from collections.abc import Iterator
 from contextlib import closing
 
-SITE, IN_A_VISIT, PATIENCE_S, LONGEST_S = "blog.example.test", 30, 220, 1800
+SITE, IN_A_VISIT, PATIENCE_S, LONGEST_S = "blog.example.test", 30, 220, 2400
+ROOTS = "/root/pebble/roots.pem"
 PAST_THE_CACHE = {"Cookie": "ha_web_uncached=1"}
 Request = tuple[str, dict[str, str]]
 PRINTING = threading.Lock()
@@ -27,7 +30,8 @@ PRINTING = threading.Lock()
 
 class Client:
     def __init__(self, address: str, folder: str, pictures: int, seed: int) -> None:
-        self._connection = http.client.HTTPConnection(address, timeout=PATIENCE_S)
+        self._connection = http.client.HTTPConnection(address.removeprefix("https://"), timeout=PATIENCE_S)
+        self._tls = ssl.create_default_context(cafile=ROOTS) if address.startswith("https://") else None
         self._folder, self._pictures, self._seed = folder, pictures, seed
         self._random = random.Random(seed)
         self._etag = self._cookie = ""
@@ -53,6 +57,9 @@ class Client:
 
     def ask(self, path: str, headers: dict[str, str]) -> str:
         """Return the server's name. Raises OSError and HTTPException."""
+        if self._tls and not self._connection.sock:
+            plain = socket.create_connection((self._connection.host, 443), PATIENCE_S)
+            self._connection.sock = self._tls.wrap_socket(plain, server_hostname=SITE)
         self._connection.request("GET", path, headers={"Host": SITE, **headers})
         answer = self._connection.getresponse()
         content, server = answer.read(), answer.getheader("X-Served-By", "")

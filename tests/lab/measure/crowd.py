@@ -12,6 +12,7 @@ from ..node_program import NodeProgram
 from ..report import wait_for
 from ..settings import IN_NODES
 from ..visited_site import FOLDER, PICTURES
+from .people import address
 
 
 class Request(NamedTuple):
@@ -25,9 +26,9 @@ class Request(NamedTuple):
 class Crowd:
     """Each client begins a visit of that kind every ``pause`` seconds, for as long as the ``with`` block lasts."""
 
-    def __init__(self, cluster: Cluster, kind: str, clients: int, pause: float = 0) -> None:
+    def __init__(self, cluster: Cluster, kind: str, clients: int, pause: float = 0, pictures: int = PICTURES) -> None:
         self.requests: list[Request] = []
-        arguments = (cluster.vip, FOLDER, PICTURES, "crowd", kind, clients, pause)
+        arguments = (address(cluster), FOLDER, pictures, "crowd", kind, clients, pause)
         self._program = NodeProgram(cluster, cluster.client, IN_NODES / "visits.py", arguments, self._take)
 
     def _take(self, line: str) -> None:

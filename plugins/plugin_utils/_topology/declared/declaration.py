@@ -98,6 +98,7 @@ class Declaration:
     monitor_port: int = DEFAULT_MONITOR_PORT
     # Negative where it is not declared.
     status_port: int = -1
+    quarantine: bool = True
     monitors: list[str] = field(default_factory=list)
     management: dict[str, str] = field(default_factory=dict)
     mail: FailoverMail | None = None

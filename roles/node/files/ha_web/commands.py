@@ -13,7 +13,8 @@ _USAGE = """usage: ha-web COMMAND [--help]
   logs               show or follow this host's logs of an application or a tier
   backup             list, make and prove backups
   acme               show and order certificates
-  floating-address   ask the provider where it is, or take it"""
+  floating-address   ask the provider where it is, or take it
+  accept-snapshot    declare this host's restored disks current"""
 
 # Each is a script, or a module whose main takes the arguments.
 COMMANDS = {
@@ -22,6 +23,7 @@ COMMANDS = {
     "backup": "backup",
     "acme": "acme.commands",
     "floating-address": "floating_address.commands",
+    "accept-snapshot": "quarantine.accept",
     # Internal. Most have the name of their unit.
     "cache-lock": "web.cache_lock",
     "certificates": "exporter.certificates",
@@ -44,6 +46,7 @@ COMMANDS = {
     "overlay": "network/overlay.sh",
     "overlay-key": "network/overlay_key.sh",
     "purge": "scheduler.purge",
+    "quarantine": "quarantine.watch",
     "queue": "web.request_queue",
     "report": "status.report",
     "reset": "director.reset",

@@ -16,7 +16,7 @@ Config = dict[str, Any]
 _QUESTIONS = (
     "SHOW GLOBAL STATUS WHERE Variable_name IN ('wsrep_ready', 'wsrep_cluster_status', 'wsrep_cluster_size',"
     " 'wsrep_cluster_state_uuid', 'wsrep_local_state_comment', 'wsrep_local_index', 'wsrep_local_recv_queue',"
-    " 'wsrep_last_committed', 'wsrep_evs_state')"
+    " 'wsrep_last_committed', 'wsrep_evs_state', 'wsrep_incoming_addresses')"
 )
 
 

@@ -21,6 +21,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 import pymysql
+from ansible_collections.lvs.ha_web.plugins.module_utils._quarantine import standing
 
 from .member import Config, free_mib, read_config, serves, status
 
@@ -49,6 +50,8 @@ class Peer(NamedTuple):
     answer: str
     cluster: str = ""
     version: tuple[int, ...] = ()
+    # The addresses of the members in its cluster. An arbitrator has none.
+    members: tuple[str, ...] = ()
 
 
 class Wait(NamedTuple):
@@ -96,7 +99,9 @@ def ask(config: Config, name: str, address: str) -> Peer:
             return Peer(name, str(error))
         return Peer(name, "stopped" if getattr(cause, "errno", 0) == errno.ECONNREFUSED else "silent")
     answer = "serving" if serves(found) else "outside" if found["cluster_status"] != "Primary" else "catching up"
-    return Peer(name or values["wsrep_node_name"], answer, found["cluster_state_uuid"], release(values["version"]))
+    members = tuple(one.partition(":")[0] for one in found.get("incoming_addresses", "").split(","))
+    name = name or values["wsrep_node_name"]
+    return Peer(name, answer, found["cluster_state_uuid"], release(values["version"]), members)
 
 
 def join(state: State, serving: list[Peer], writer: str, version: tuple[int, ...]) -> list[str] | Wait:
@@ -137,6 +142,12 @@ def listens(address: str) -> bool:
     return False
 
 
+def out_of_reach(config: Config, serving: Peer, reaches: Callable[[str], bool] = listens) -> list[str]:
+    """Return the voters of a cluster that do not answer. To join only the others can cost it its quorum."""
+    members = [name for name, one in config["peers"].items() if one in serving.members and not reaches(one)]
+    return members + [one for one in config["arbitrators"] if "" in serving.members and not reaches(one)]
+
+
 def is_ordered(order: Path) -> bool:
     """An order counts once, and only while it is new: the run that gave it may have died."""
     with suppress(FileNotFoundError):
@@ -156,6 +167,8 @@ def forget_cluster(data: Path) -> None:
 def decide(config: Config, state: State, version: tuple[int, ...]) -> list[str] | Wait:
     peers = [ask(config, name, address) for name, address in config["peers"].items()]
     serving, ordered = [one for one in peers if one.answer == "serving"], is_ordered(Path(config["bootstrap"]))
+    if not serving and not ordered and (doubt := standing().doubt):
+        return Wait(f"no member serves, and this host {doubt}. If that lasts, see docs/sick-hosts.md")
     if not serving:
         return [FOUND] if ordered else without_cluster(state, peers, any(map(listens, config["arbitrators"])))
     if (state.last_to_leave or state.remembers_members) and state.cluster != serving[0].cluster:
@@ -163,6 +176,8 @@ def decide(config: Config, state: State, version: tuple[int, ...]) -> list[str] 
     # Twice the reserve, or it would leave again at once.
     if free_mib(config) < 2 * config["reserve_mib"]:
         return Wait(f"{config['data']} has less than {2 * config['reserve_mib']} MiB free")
+    if missed := out_of_reach(config, serving[0]):
+        return Wait(f"it cannot reach {' and '.join(missed)} at port {_GALERA_PORT}. See ha-web status")
     return join(state, serving, ask(config, "", config["vip"]).name if config["vip"] else "", version)
 
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-# How fit a host is. One that is leaving is on standby, or shuts down.
+# How fit a host is. One that is leaving is on standby or in quarantine, or shuts down.
 WITNESS, NO_SERVERS, LEAVING, FIT = range(4)
 # Holders that are no host of the cluster. Inventories have no such names.
 NOBODY, STRANGER, UNKNOWN = "no server", "another server", ""

@@ -14,6 +14,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._overlay.layout import INTERFACE
+from ansible_collections.lvs.ha_web.plugins.module_utils._quarantine import DIRECTOR_FILE
 from ansible_collections.lvs.ha_web.plugins.module_utils._track_paths import STANDBY
 
 from .election import FIT, LEAVING, NO_SERVERS
@@ -34,7 +35,8 @@ class Fitness:
             self._serves_until = time.monotonic() + _EMPTY_S
         if time.monotonic() > self._serves_until:
             return NO_SERVERS
-        return LEAVING if os.path.exists(LEAVES) or _text(STANDBY).strip() == "1" else FIT
+        leaves = os.path.exists(LEAVES) or any(_text(one).strip() == "1" for one in (DIRECTOR_FILE, STANDBY))
+        return LEAVING if leaves else FIT
 
 
 def _text(path: str) -> str:

@@ -36,7 +36,7 @@ def _is_trouble(line: str) -> bool:
 _NGINX, _APACHE = File("nginx", "/var/log/nginx/error.log"), File("apache2", "/var/log/apache2/error.log")
 _REQUESTS = File("request", "/var/log/nginx/access.log")
 _STORAGE = Sources(
-    ["nfs-*", "glusterd", "srv-ha*.mount", *_ours("storage", "glusterfs-*", "local-reads")],
+    ["nfs-*", "glusterd", "srv-ha*.mount", *_ours("storage", "glusterfs-*", "local-reads", "quarantine")],
     [File("glusterfs", f"/var/log/glusterfs/{one}.log", _is_trouble) for one in ("gluster*d", "srv-*", "bricks/*")],
 )
 TIERS = {
@@ -59,7 +59,7 @@ TIERS = {
     "servers": Sources(_ours("vip@*", "nat@*", "tunnel@*", "keep"), []),
     "routers": Sources(["keepalived"], []),
     "arbitrator": Sources(_ours("garbd"), []),
-    "database": Sources(["mariadb", *_ours("database-*", "garbd")], []),
+    "database": Sources(["mariadb", *_ours("database-*", "garbd", "quarantine")], []),
     "storage": _STORAGE,
     "replicated_storage": _STORAGE,
     "monitor": Sources(

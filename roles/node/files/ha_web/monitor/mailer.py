@@ -19,6 +19,7 @@ from typing import NoReturn
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace
 from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import gauge, metric
+from ansible_collections.lvs.ha_web.plugins.module_utils._quarantine import standing
 
 from .configuration import Configuration, Mail, load
 from .figures import Figures, Reader
@@ -60,6 +61,11 @@ class Mailer:
             self._first_since = None
         elif self._first_since is None:
             self._first_since = now
+        # The others may not hear what it has told, and would tell it again.
+        if "directors" in standing().tiers and len(hosts) > 1:
+            self._ready = False
+            self._publish()
+            return
         try:
             if not self._ready:
                 self._try_relay()

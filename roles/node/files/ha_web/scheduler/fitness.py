@@ -12,6 +12,7 @@ from pathlib import Path
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._application import live
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace
+from ansible_collections.lvs.ha_web.plugins.module_utils._quarantine import standing
 
 from . import settings
 from .settings import Settings, Task
@@ -53,19 +54,23 @@ def outdated(known: Settings) -> str:
 
 def hindrance(known: Settings, name: str) -> str:
     """Of an application's tasks and workers; without a name, of the cluster's tasks."""
+    if (own := standing()).doubt or "web" in own.tiers:
+        return f"{known.host} {own.doubt or 'is in quarantine'}"
     others = _others()
     for one in [name] if name else known.applications:
         if live.is_paused(known.applications[one]) or one in others["migrating"]:
             return f"{one} is being migrated"
-    if not name:
-        return ""
+    return _application_hindrance(known, name, others["newer"].get(name, "")) if name else ""
+
+
+def _application_hindrance(known: Settings, name: str, newer: str) -> str:
     application = known.applications[name]
     if os.path.exists(application.maintenance_page):
         return MAINTENANCE
     if not live.release(application) or Path(application.home, "retired").exists():
         return f"{known.host} has no release of {name}"
-    if name in others["newer"]:
-        return f"{known.host} has an older release than {others['newer'][name]}"
+    if newer:
+        return f"{known.host} has an older release than {newer}"
     return missing_share(known, application.mounts.values())
 
 

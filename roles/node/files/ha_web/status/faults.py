@@ -24,6 +24,8 @@ _COMMANDS = {
     "gluster volume list | xargs -I % gluster volume heal % info": "storage_unhealed",
     "ha-web floating-address where": "floating_address_api floating_address_astray",
     "systemctl restart ha-web-floating-address": "floating_address_stale",
+    "journalctl -p warning -n 40": "quarantined",
+    "systemctl status ha-web-quarantine": "quarantine_unheard snapshots",
     "df -h": "storage_filling disk_full",
     "journalctl -k -p warning": "read_only",
     "timedatectl": "clock_wrong",
@@ -37,7 +39,7 @@ _COMMANDS = {
     f"{_PLAYBOOK}switchover -e back=true": "standby",
     f"{_PLAYBOOK}undrain -e node={{node}}": "drained",
     f"{_PLAYBOOK}site": "certificate_ends certificate_ended tasks_outdated maintenance_differs releases_differ"
-    " updating",
+    " updating snapshot",
 }
 COMMANDS = {code: command for command, codes in _COMMANDS.items() for code in codes.split()}
 

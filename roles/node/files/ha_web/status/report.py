@@ -16,6 +16,7 @@ from contextlib import suppress
 from ansible_collections.lvs.ha_web.plugins.module_utils._galera import layout as database
 from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs import layout as bricks
 from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import TEXTFILES, UNEXPORTED, gauge, metric, publish
+from ansible_collections.lvs.ha_web.plugins.module_utils._quarantine import FIGURES as QUARANTINE
 
 from ..exporter import disks, notify
 from ..exporter.states import PARTS, Known, RouterLine
@@ -108,7 +109,7 @@ def report(settings: Settings) -> Iterator[str]:
     if "nginx" in settings["roles"]:
         yield _textfile("sites", fresh) or _sites()
     yield from (_textfile(name) for role, name in _TEXTFILES.items() if role in settings["roles"])
-    yield _read(database.FIGURES) + _read(f"{bricks.RUN}/glusterfs.prom")
+    yield _read(database.FIGURES) + _read(f"{bricks.RUN}/glusterfs.prom") + _read(QUARANTINE)
     if reason := _read(database.WAITING):
         yield metric("ha_web_database_waiting", "gauge", "Why MariaDB has not started.", [({"reason": reason}, 1)])
     # Last, so a report with it is whole.

@@ -24,6 +24,7 @@ from typing import Any
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace
 from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import gauge, metric
+from ansible_collections.lvs.ha_web.plugins.module_utils._quarantine import FENCE
 
 from ..systemd import Notifier
 
@@ -162,20 +163,27 @@ def brick_ports() -> set[int]:
     return ports
 
 
+def fence_changed() -> float:
+    """Return when. A client that was fenced may have missed the start of a brick."""
+    with suppress(OSError):
+        return os.stat(FENCE).st_mtime
+    return 0
+
+
 def reconnect_clients(address: str, ports: range) -> None:
     """A brick gets a new port at each start, and GlusterFS 11 tries the former one until a connection succeeds.
 
     So all free ports listen for a moment: half of them at a time, since another brick may need one.
     """
     while True:
-        known, due = brick_pids(), time.monotonic() + _AGAIN_S
+        known, due = (brick_pids(), fence_changed()), time.monotonic() + _AGAIN_S
         for half in (ports[::2], ports[1::2]):
             with ExitStack() as listeners:
                 for port in set(half) - brick_ports():
                     with suppress(OSError):
                         listeners.enter_context(socket.create_server((address, port)))
                 time.sleep(_LISTEN_S)
-        while brick_pids() == known and time.monotonic() < due:
+        while (brick_pids(), fence_changed()) == known and time.monotonic() < due:
             time.sleep(_PAUSE_S)
 
 

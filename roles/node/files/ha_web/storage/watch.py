@@ -18,6 +18,7 @@ from typing import NoReturn
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import make_folder, replace
 from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import TEXTFILES, gauge, metric, publish
+from ansible_collections.lvs.ha_web.plugins.module_utils._track_paths import STORAGE_SILENT
 
 from ..systemd import Notifier
 from . import decisions, mounts
@@ -102,7 +103,7 @@ class Watcher(threading.Thread):
         self._round_at = time.monotonic()
 
 
-def mark(path: str, present: bool) -> None:
+def mark(path: str, present: bool, text: str = "1\n") -> None:
     """For nginx, and for keepalived, which must never read it empty."""
     with suppress(OSError):
         if not present:
@@ -110,7 +111,7 @@ def mark(path: str, present: bool) -> None:
         elif not os.path.exists(path):
             # The uninstall of any role removes it while it is empty.
             make_folder(os.path.dirname(path))
-            replace(path, "1\n", durable=False)
+            replace(path, text, durable=False)
 
 
 def metrics(states: Mapping[Share, State]) -> str:
@@ -133,6 +134,8 @@ def main(path: str) -> NoReturn:
         changed.clear()
         ready = all(one.settled for one in watchers) or time.monotonic() > due
         states = {one.share: one.state for one in watchers}
+        silent = min((share.path for share, state in states.items() if state.answer == decisions.SILENT), default="")
+        mark(STORAGE_SILENT, bool(silent), silent)
         # After a restart the last verdict holds until there is a new one.
         if ready:
             mark(settings["unhealthy_file"], decisions.is_unhealthy(states, policy))

@@ -63,7 +63,7 @@ def test_warning_says_all(wishes: dict[str, Any], said: list[dict[str, Any]], to
 @pytest.mark.parametrize(
     ("wishes", "error"),
     [
-        ({"kill": "bang"}, "rehearse_kill is 'bang'. It must be keepalived, interface or host."),
+        ({"kill": "bang"}, "rehearse_kill is 'bang'. It must be keepalived, interface, loss or host."),
         ({"director": "lvs9"}, "rehearse_director is lvs9. The directors are lvs1, lvs2."),
         (
             {"director": "lvs2"},
@@ -231,6 +231,7 @@ def test_any_host_has_the_bound_of_its_parts(node: str, heir: str, bound_s: floa
     [
         ("web9", "host", "The hosts of the cluster are lvs1, lvs2, web1, web2, store1."),
         ("store1", "host", "store1 has no stand-in as storage of shared. Its loss would be an outage"),
+        ("web1", "loss", "Nothing would take web1 out for a lossy link"),
         ("web1", "keepalived", "Kill interface or host."),
     ],
 )

@@ -18,6 +18,7 @@ from . import (
     htaccess,
     opcache,
     pages,
+    quarantine,
     services,
     shares,
     tasks,
@@ -28,6 +29,7 @@ from .model import LEVELS, Finding, Situation
 def findings(situation: Situation) -> list[Finding]:
     """Return them all, the worst first, and among equals in the order below."""
     subjects = (
+        quarantine,
         directors,
         floating_address,
         services,

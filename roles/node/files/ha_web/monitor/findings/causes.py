@@ -49,6 +49,10 @@ _RULES: Mapping[str, Sequence[tuple[Callable[[Iterable[bool]], bool], Sequence[s
     "certificate_ended": [(all, ["certificate_ended"])],
     "mail_failing": [(all, ["mail_failing"])],
 }
+# A host in quarantine explains what is found of it alone, unless that is unrelated, and some of what it has a share in.
+_QUARANTINE = ("snapshots", "snapshot", "quarantined")
+_UNRELATED = (*_QUARANTINE, "disk_full", "storage_filling", "storage_unhealed", "drained", "standby")
+_SHARED_WITH_QUARANTINE = ("tables_differ", "weight_drift", "pages_failing", "maintenance_differs", "tasks_stalled")
 
 
 class Cause(NamedTuple):
@@ -83,7 +87,7 @@ def causes(situation: Situation, found: Sequence[Finding]) -> list[Cause]:
 
     def root(number: int) -> int:
         suspects = found[number].suspects or found[number].nodes
-        for enough, possible in _RULES.get(kinds[number], ()):
+        for enough, possible in _rules(kinds[number]):
             others = [pair for kind in possible for pair in firsts(kind, suspects, kinds[number])]
             explained = {name for name, other in others if other != number}
             if explained and enough(name in explained for name in suspects):
@@ -96,6 +100,12 @@ def causes(situation: Situation, found: Sequence[Finding]) -> list[Cause]:
         if number not in made:
             made[roots[number]].consequences.append(one)
     return list(made.values())
+
+
+def _rules(kind: str) -> Iterator[tuple[Callable[[Iterable[bool]], bool], Sequence[str]]]:
+    if kind not in _UNRELATED:
+        yield (any if kind in _SHARED_WITH_QUARANTINE else all), _QUARANTINE
+    yield from _RULES.get(kind, ())
 
 
 def _kind(situation: Situation, one: Finding) -> str:

@@ -1,0 +1,85 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Resets the connections of a host that is out, at both ends. Each tier then goes on as if it had died."""
+
+from __future__ import annotations
+
+import ctypes
+import time
+from collections.abc import Collection, Iterator
+
+from ansible_collections.lvs.ha_web.plugins.module_utils._galera.layout import CLIENT_PORT, MEMBER_PORTS
+from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs.layout import BRICK_PORTS, PENDING_PORT
+
+from .model import DATABASE, STORAGE, WEB, Settings
+
+# Beside the tiers: a web server that fails its health checks, and keeps its mounts and the database.
+POOL = "pool"
+_TABLE = "inet ha_web_quarantine"
+_NOTHING = f"table {_TABLE}\ndelete table {_TABLE}\n"
+# Somebody may have flushed the rule set.
+_RENEW_S = 2
+
+
+def ruleset(settings: Settings, out: Collection[tuple[str, str]]) -> str:
+    matches = [one for tier, host in sorted(out) for one in _matches(settings, tier, host)]
+    return _table(matches) if matches else _NOTHING
+
+
+def _table(matches: Collection[str]) -> str:
+    rules = "".join(f"  {match} reject with tcp reset\n" for match in matches)
+    chains = "".join(
+        f" chain {hook} {{\n  type filter hook {hook} priority -20\n  tcp flags & rst == rst accept\n{rules} }}\n"
+        for hook in ("input", "output")
+    )
+    return f"{_NOTHING}table {_TABLE} {{\n{chains}}}\n"
+
+
+def _matches(settings: Settings, tier: str, host: str) -> Iterator[str]:
+    address, bricks = settings["hosts"][host], "-".join(map(str, BRICK_PORTS))
+    if tier == STORAGE:
+        yield from _connections(f"{{ {PENDING_PORT}, {bricks} }}", server=address)
+        # Or nginx would go on reading from the brick.
+        yield from _connections(str(PENDING_PORT), client=address)
+    if tier == DATABASE:
+        yield from _connections(_set(MEMBER_PORTS), server=address)
+        yield from _connections(_set(MEMBER_PORTS), client=address)
+    if tier in (WEB, POOL) and (ports := settings["ports"].get(host)):
+        for one in settings["addresses"][host]:
+            yield f"{'ip6' if ':' in one else 'ip'} daddr {one} tcp dport {_set(ports)}"
+    # That frees the locks which its requests hold.
+    if tier == WEB:
+        yield from _connections(bricks, client=address)
+        # The writer's own clients come from the VIP.
+        for client in (address, *[settings["vip"]] * (host == settings["host"])) if settings["vip"] else ():
+            yield from _connections(str(CLIENT_PORT), client=client, server=settings["vip"])
+
+
+def _connections(ports: str, client: str = "0.0.0.0/0", server: str = "0.0.0.0/0") -> Iterator[str]:
+    yield f"ip saddr {client} ip daddr {server} tcp dport {ports}"
+    yield f"ip saddr {server} ip daddr {client} tcp sport {ports}"
+
+
+def _set(ports: Collection[int]) -> str:
+    return f"{{ {', '.join(map(str, ports))} }}"
+
+
+class Fence:
+    """By nftables' library: no program can be started while the disk hangs, or without memory."""
+
+    def __init__(self) -> None:
+        self._library = ctypes.CDLL("libnftables.so.1")
+        self._library.nft_ctx_new.restype = ctypes.c_void_p
+        self._context = ctypes.c_void_p(self._library.nft_ctx_new(0))
+        self._rules, self._due = "", 0.0
+        # Nor could the kernel load its modules.
+        self._run((_table(["tcp dport 0"]) + _NOTHING).replace(_TABLE, f"{_TABLE}_test"))
+
+    def apply(self, rules: str) -> None:
+        if rules != self._rules or (rules != _NOTHING and time.monotonic() > self._due):
+            self._run(rules)
+            self._rules, self._due = rules, time.monotonic() + _RENEW_S
+
+    def _run(self, rules: str) -> None:
+        if self._library.nft_run_cmd_from_buffer(self._context, rules.encode()):
+            raise OSError("nftables has refused the rules")

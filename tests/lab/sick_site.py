@@ -1,0 +1,49 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""The visited site with disks that can fail, on a network of its own or on rented hosts."""
+
+from __future__ import annotations
+
+import gzip
+import posixpath
+import tarfile
+import uuid
+
+from . import playbook, provider
+from .settings import REPO
+from .tools import applications
+from .visited_site import HOSTS, VisitedSite
+
+NETWORKS = {"own": HOSTS, "rented": REPO / "molecule/rented/inventory/hosts.yml"}
+
+
+class SickSite(VisitedSite):
+    # A host from the past is filled with all of them.
+    pictures = 300
+
+    def __init__(self, network: str) -> None:
+        super().__init__(f"sick-{network}", NETWORKS[network])
+        self.network = network
+        self.groups["outside"]["hosts"].pop("plain", None)
+        self.blog |= {"tasks": [], "cache": True}
+        self.variables |= {
+            "ha_web_monitor": True,
+            "mariadb_disk_reserve": 32,
+            "quarantine_probation": 15,
+            "lab_project": str(REPO),
+            "lab_volumes": [],
+        }
+
+    def another_release(self) -> str:
+        """Return a source that has one more file."""
+        target = self.inventory.with_name("release.tar")
+        target.write_bytes(gzip.decompress(applications.archive("wordpress").read_bytes()))
+        with tarfile.open(target, "a") as archive:
+            top = posixpath.dirname(next(one for one in archive.getnames() if one.endswith("wp-login.php")))
+            archive.addfile(tarfile.TarInfo(posixpath.join(top, f"{uuid.uuid4()}.txt")))
+        return str(target)
+
+    def prepare(self) -> None:
+        playbook.output(self.cluster.engine, self.inventory, REPO / "tests/soak/sick/prepare.yml")
+        if self.network == "rented":
+            provider.prepare(self.cluster)

@@ -1,0 +1,256 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Hosts hang, limp and return from snapshots under visitors, with monitor and cron."""
+
+import os
+import random
+import re
+import shlex
+from contextlib import contextmanager, nullcontext
+
+import pytest
+from lab import playbook
+from lab.faults import snapshots
+from lab.faults.hosts import inject, now, wait_until_whole
+from lab.faults.sickness import BOUND_S, LINKS, SICKNESSES, others, sick, wait_until_out
+from lab.in_nodes.people import SITE
+from lab.measure import people, quarantine, status
+from lab.measure.crowd import Crowd
+from lab.measure.database import Database
+from lab.measure.monitor_mail import Mailbox
+from lab.measure.people import UPLOADS, People
+from lab.measure.storage import BRICKS, Storage
+from lab.report import wait_for
+from lab.settings import BUILD
+from lab.sick_site import NETWORKS, SickSite
+from lab.visited_site import MOUNT
+
+HOSTS = ["host1", "host2", "host3"]
+OVERLOAD_S = 1800
+
+
+def draw():
+    """Return rounds of 31 faults: each sickness alone, and four pairs whose second comes while the first host heals."""
+    dice = random.Random(80)
+    curable = [name for name, one in SICKNESSES.items() if one.cure]
+    rounds = [[(name, dice.choice(HOSTS))] for name in SICKNESSES]
+    rounds += [list(zip(dice.sample(curable, 2), dice.sample(HOSTS, 2))) for _pair in range(4)]
+    dice.shuffle(rounds)
+    return rounds
+
+
+@pytest.fixture(scope="module", params=NETWORKS)
+def site(request):
+    made = SickSite(request.param)
+    with made.nodes():
+        made.prepare()
+        made.mailbox = Mailbox(made.cluster)
+        made.variables["monitor_mail"] = made.mailbox.declared
+        made.deploy()
+        made.seed()
+        made.upload = people.first_upload(made.cluster, SITE)
+        yield made
+
+
+@pytest.fixture
+def cluster(site):
+    wait_until_whole(site.cluster)
+    return site.cluster
+
+
+def tell(site, *lines):
+    (BUILD / "faults").mkdir(exist_ok=True)
+    with (BUILD / f"faults/sick-{site.network}.log").open("a") as log:
+        for file in (log, None):
+            print(*lines, sep="\n    ", file=file)
+
+
+class Files:
+    """So many each are changed, made and deleted behind the back of a host."""
+
+    def __init__(self, cluster, number):
+        self.cluster, self.number, self.folder = cluster, number, os.urandom(4).hex()
+        self.each("host1", "echo old >changed$n.png; echo old >deleted$n.png")
+
+    def each(self, host, script):
+        script = f"mkdir -p {MOUNT}/{self.folder}; cd $_; for n in $(seq {self.number}); do {script}; done"
+        self.cluster.run(host, f"runuser --user www-data -- bash -ec {shlex.quote(script)}")
+
+    def change(self, host):
+        self.each(host, "echo new >changed$n.png; echo new >made$n.png; rm deleted$n.png")
+
+    def read(self, host, top=MOUNT):
+        return set(self.cluster.run(host, f"cd {top}/{self.folder} && grep '' *").split())
+
+    def check(self, *tops):
+        wanted = {f"{name}{n + 1}.png:new" for name in ("changed", "made") for n in range(self.number)}
+        for host in HOSTS:
+            for top in tops or (MOUNT, f"{BRICKS}/ha-web-{UPLOADS}"):
+                assert self.read(host, top) == wanted, host
+
+
+@contextmanager
+def visited(site):
+    """Yield people and crowd. In the end the cluster is whole, and has all that was confirmed."""
+    cluster, storage = site.cluster, Storage(site.cluster)
+    with People(cluster, site.upload) as users, Crowd(cluster, "visit", 2, 10, site.pictures) as crowd:
+        yield users, crowd
+        wait_until_whole(cluster)
+        users.wait_until_served(now(cluster), kinds=users.quick)
+    storage.wait_until_whole()
+    # A session file that is cut short, or a refusal with a new cookie, begins to count anew: docs/limits.md.
+    anew = [one.end for one in users.requests if (one.kind, one.result) == ("session", "1")]
+    anew = anew if any(one.kind == "session" for one in users.failed()) else []
+    assert users.losses({host: storage.digests(host, UPLOADS) for host in HOSTS}, anew) == []
+
+
+def late_failures(site, title, at, users, crowd):
+    requests = [*users.requests, *crowd.requests]
+    failed = sorted(round(one.at - at, 1) for one in requests if one.error)
+    late = [one for one in requests if one.at > at + BOUND_S]
+    slowest = max(one.end - one.at for one in late)
+    tell(site, f"{title}: {len(requests)} requests, failed {failed}; {len(late)} after the bound, slowest {slowest:.1f} s")
+    return [one for one in late if one.error]
+
+
+@pytest.mark.parametrize("faults", draw(), ids=lambda faults: "+".join("-".join(one) for one in faults))
+def test_sickness(site, cluster, faults):
+    files, (name, host) = Files(cluster, 3 if len(faults) == 1 else 20), faults[0]
+    witness = others(cluster, host)[1]
+    with visited(site) as (users, crowd), quarantine.two_writers(cluster) if name in LINKS else nullcontext([]) as twice:
+        with sick(cluster, name, host) as at:
+            gone = wait_until_out(cluster, name, host)
+            users.wait_until_served(at + BOUND_S + 8, kinds=users.quick)
+            files.change(witness)
+            out = quarantine.out(cluster, witness)
+        quarantine.wait_until_empty(cluster)
+        for second in faults[1:]:
+            with sick(cluster, *second):
+                wait_until_out(cluster, *second, 180)
+    said = quarantine.log(cluster, witness, at - 5)
+    failures = late_failures(site, str(faults), at, users, crowd)
+    tell(site, f"    two writers: {twice}", *(f"{after - 5:.1f} s: {words}" for after, words in said), *failures)
+    files.check()
+    assert {tier: one[0] for tier, one in out.items()} == dict.fromkeys(SICKNESSES[name].tiers, gone)
+    assert all(SICKNESSES[name].words in one[1] for one in out.values())
+    if len(faults) == 1:
+        assert failures == twice == []
+        assert all(next(x for x, words in said if f"tier {tier}" in words) - 5 < BOUND_S for tier in out)
+        assert [words for _after, words in said if not words.startswith(gone)] == ["No host is in quarantine."]
+
+
+def test_sickness_of_all_takes_nobody_out(cluster):
+    for name in ("brick-disk-hangs", "php-hangs"):
+        with sick(cluster, name, "host1") as at, sick(cluster, name, "host2"), sick(cluster, name, "host3"):
+            wait_for("the bound", lambda: now(cluster) > at + BOUND_S, 60, every=1)
+        wait_until_whole(cluster)
+        assert quarantine.log(cluster, "host1", at) == []
+
+
+def test_second_sick_host_stays(cluster):
+    with sick(cluster, "brick-disk-hangs", "host2"):
+        wait_until_out(cluster, "brick-disk-hangs", "host2")
+        with sick(cluster, "brick-disk-crawls", "host3") as at:
+            wait_for("the bound", lambda: now(cluster) > at + BOUND_S + 5, 60, every=1)
+            assert quarantine.log(cluster, "host1", at) == []
+
+
+def test_member_that_returns_to_one_other_stops_nobody(site, cluster):
+    with visited(site) as (users, crowd):
+        at = cluster.unplug("host1")
+        users.wait_until_served(at + BOUND_S, kinds=users.quick)
+        with sick(cluster, "cut-link", "host3"):
+            cluster.power_cycle("host1")
+            assert wait_until_out(cluster, "cut-link", "host3") == "host1"
+            users.wait_until_served(now(cluster) + 20)
+    assert late_failures(site, "return over a cut link", at, users, crowd) == []
+
+
+def test_status_and_mail_name_host_and_cause_once(site, cluster):
+    status.wait_until(cluster, "host2", "no fault", lambda seen: not seen["faults"])
+    wait_for("the last mails", lambda: not cluster.run("host1", "grep -rs mail_told /run/ha-web-monitor-mail; true"), 120)
+    site.mailbox.take()
+    text = "host1 is in quarantine: its link to host2 and host3 loses packets."
+    with sick(cluster, "packet-loss", "host1"):
+        seen = status.wait_until(cluster, "host2", text, lambda seen: [x["text"] for x in seen["faults"]] == [text])
+        tell(site, seen["text"], site.mailbox.expect(text))
+    site.mailbox.expect(f"Resolved: {text}", 400)
+
+
+def test_rehearsal_of_a_lossy_link(site, cluster, tmp_path):
+    options = {"rehearse_confirm": True, "rehearse_rate": 10, "rehearse_out": str(tmp_path), "rehearse_path": "/health"}
+    said = site.run("rehearse_failover", rehearse_kill="loss", **options)
+    tell(site, "rehearsal", *re.findall(r"(?m)^ +((?:outage|bound|failed|holder) .*)", said))
+    assert "of tolerance: held" in said
+    assert "rehearsal" not in cluster.run("host1", "nft list tables")
+
+
+def test_host_from_a_snapshot_is_refilled_by_one_run(site, cluster):
+    files = Files(cluster, 20)
+    site.run("maintenance", state="on")
+    snapshots.take(cluster, "host1")
+    site.run("maintenance", state="off")
+    site.blog["source"] = site.another_release()
+    site.run("deploy")
+    files.change("host2")
+    with visited(site) as (users, crowd):
+        at = snapshots.restore(cluster, "host1")
+        text = "host1 was restored from a snapshot, and does not serve."
+        status.wait_until(cluster, "host2", text, lambda seen: [x["text"] for x in seen["faults"]] == [text])
+        cluster.run("host1", "systemctl start ha-web-storage glusterd && systemctl restart ha-web-quarantine")
+        wait_for("its mount", lambda: cluster.run("host1", f"ls {MOUNT}; true"), 90, every=1)
+        files.check(MOUNT)
+        assert "host1 was restored from a snapshot" in site.refused("run", command="true")
+        assert "host1" not in {one.server for one in crowd.requests if one.at > at}
+        site.run()
+    files.check()
+    assert "deleted1.png:old" in files.read("host1", f"{BRICKS}/outdated-*/ha-web-{UPLOADS}")
+    seen = status.wait_until(cluster, "host1", "no fault", lambda seen: not seen["faults"])
+    assert seen["maintenance"] == [] and len(set(seen["releases"]["blog"].values())) == 1
+    assert late_failures(site, "snapshot", at, users, crowd) == []
+
+
+def test_two_hosts_from_snapshots_stop(site, cluster):
+    files, restored = Files(cluster, 3), ["host1", "host3"]
+    for host in restored:
+        snapshots.take(cluster, host)
+    files.change("host2")
+    for host in restored:
+        Database(cluster).wait_until_whole(600)
+        snapshots.restore(cluster, host)
+    wait_for("both", lambda: quarantine.restored(cluster, "host2") == restored, 60, every=1)
+    assert "host1 and host3 were restored from snapshots" in site.refused()
+    status.wait_until(cluster, "host2", "the finding", lambda seen: "snapshots" in [x["code"] for x in seen["faults"]])
+    for host in restored:
+        Database(cluster).wait_until_whole(600)
+        snapshots.restore(cluster, host)
+    wait_until_whole(cluster)
+    files.check()
+
+
+def test_reboot_and_power_loss_are_no_snapshot(site, cluster):
+    with People(cluster, site.upload) as users:
+        for name, host in zip(("reboot", "power-loss", "all-power-loss"), HOSTS):
+            tell(site, result := inject(users, name, host))
+            assert [quarantine.log(cluster, one, result.at) for one in HOSTS] == [[]] * 3
+
+
+def test_overload_takes_nobody_out(site, cluster):
+    at = now(cluster)
+    with Crowd(cluster, "visit", 100, pictures=site.pictures) as crowd:
+        for seconds in range(0, OVERLOAD_S + 1, 60):
+            crowd.wait_until(at + seconds)
+        load = cluster.run("host1", "cat /proc/loadavg").split()[0]
+    tell(site, f"overload: {crowd}; load {load}")
+    assert [quarantine.log(cluster, one, at) for one in HOSTS] == [[]] * 3
+
+
+def test_turned_off_and_on_under_visitors(site, cluster):
+    left = "ls -d /*/ha-web-quarantine /var/lib/ha-web-quarantine; grep quarantine /etc/keepalived/keepalived.conf; true"
+    with People(cluster, site.upload) as users:
+        site.run(ha_web_quarantine=False)
+        assert [cluster.run(host, left) for host in HOSTS] == [""] * 3
+        site.run()
+    assert users.failed() == []
+    assert not any(playbook.recap(site.run("site", "--tags=quarantine")).values())
+    assert "No finding." in site.run("audit")
