@@ -29,7 +29,7 @@ class SickSite(VisitedSite):
         self.variables |= {
             "ha_web_monitor": True,
             "mariadb_disk_reserve": 32,
-            "quarantine_probation": 15,
+            "quarantine_probation": 10,
             "lab_project": str(REPO),
             "lab_volumes": [],
         }

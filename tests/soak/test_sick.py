@@ -98,10 +98,7 @@ def visited(site):
         wait_until_whole(cluster)
         users.wait_until_served(now(cluster), kinds=users.quick)
     storage.wait_until_whole()
-    # A session file that is cut short, or a refusal with a new cookie, begins to count anew: docs/limits.md.
-    anew = [one.end for one in users.requests if (one.kind, one.result) == ("session", "1")]
-    anew = anew if any(one.kind == "session" for one in users.failed()) else []
-    assert users.losses({host: storage.digests(host, UPLOADS) for host in HOSTS}, anew) == []
+    assert users.losses({host: storage.digests(host, UPLOADS) for host in HOSTS}, users.interruptions()) == []
 
 
 def late_failures(site, title, at, users, crowd):
@@ -109,7 +106,10 @@ def late_failures(site, title, at, users, crowd):
     failed = sorted(round(one.at - at, 1) for one in requests if one.error)
     late = [one for one in requests if one.at > at + BOUND_S]
     slowest = max(one.end - one.at for one in late)
-    tell(site, f"{title}: {len(requests)} requests, failed {failed}; {len(late)} after the bound, slowest {slowest:.1f} s")
+    tell(
+        site,
+        f"{title}: {len(requests)} requests, failed {failed}; {len(late)} after the bound, slowest {slowest:.1f} s",
+    )
     return [one for one in late if one.error]
 
 
@@ -117,7 +117,10 @@ def late_failures(site, title, at, users, crowd):
 def test_sickness(site, cluster, faults):
     files, (name, host) = Files(cluster, 3 if len(faults) == 1 else 20), faults[0]
     witness = others(cluster, host)[1]
-    with visited(site) as (users, crowd), quarantine.two_writers(cluster) if name in LINKS else nullcontext([]) as twice:
+    with (
+        visited(site) as (users, crowd),
+        quarantine.two_writers(cluster) if name in LINKS else nullcontext([]) as twice,
+    ):
         with sick(cluster, name, host) as at:
             gone = wait_until_out(cluster, name, host)
             users.wait_until_served(at + BOUND_S + 8, kinds=users.quick)
@@ -129,7 +132,12 @@ def test_sickness(site, cluster, faults):
                 wait_until_out(cluster, *second, 180)
     said = quarantine.log(cluster, witness, at - 5)
     failures = late_failures(site, str(faults), at, users, crowd)
-    tell(site, f"    two writers: {twice}", *(f"{after - 5:.1f} s: {words}" for after, words in said), *failures)
+    tell(
+        site,
+        f"    two writers: {twice}",
+        *(f"{after - 5:.1f} s: {words}" for after, words in dict(said).items()),
+        *failures,
+    )
     files.check()
     assert {tier: one[0] for tier, one in out.items()} == dict.fromkeys(SICKNESSES[name].tiers, gone)
     assert all(SICKNESSES[name].words in one[1] for one in out.values())
@@ -168,7 +176,9 @@ def test_member_that_returns_to_one_other_stops_nobody(site, cluster):
 
 def test_status_and_mail_name_host_and_cause_once(site, cluster):
     status.wait_until(cluster, "host2", "no fault", lambda seen: not seen["faults"])
-    wait_for("the last mails", lambda: not cluster.run("host1", "grep -rs mail_told /run/ha-web-monitor-mail; true"), 120)
+    wait_for(
+        "the last mails", lambda: not cluster.run("host1", "grep -rs mail_told /run/ha-web-monitor-mail; true"), 120
+    )
     site.mailbox.take()
     text = "host1 is in quarantine: its link to host2 and host3 loses packets."
     with sick(cluster, "packet-loss", "host1"):
@@ -246,7 +256,9 @@ def test_overload_takes_nobody_out(site, cluster):
 
 
 def test_turned_off_and_on_under_visitors(site, cluster):
-    left = "ls -d /*/ha-web-quarantine /var/lib/ha-web-quarantine; grep quarantine /etc/keepalived/keepalived.conf; true"
+    left = (
+        "ls -d /*/ha-web-quarantine /var/lib/ha-web-quarantine; grep quarantine /etc/keepalived/keepalived.conf; true"
+    )
     with People(cluster, site.upload) as users:
         site.run(ha_web_quarantine=False)
         assert [cluster.run(host, left) for host in HOSTS] == [""] * 3

@@ -31,6 +31,7 @@ all:
     mariadb_settings: {innodb_log_file_size: 8M}
     mariadb_galera_options: {gcache.size: 16M}
     mariadb_disk_reserve: 32
+    quarantine_probation: 10
     # Beside another engine this one may stand still for seconds, which must move no VIP and eject nobody.
     ha_web_advert_interval: "{{ 0.1 if lab_soak else 1 }}"
     ha_web_virtual_services:

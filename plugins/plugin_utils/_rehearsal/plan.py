@@ -28,7 +28,10 @@ _UNNOTICED = "nothing, since no request needs this host"
 _DATABASE = (5.0, "the time in which the database goes on without a silent member")
 _FLOATING = (20.0, "10 s for the cluster, and 10 s for the provider to move the floating address")
 _QUARANTINE = (15.0, "the time in which a sick host is taken out")
-_QUARANTINE_AND_FLOATING = (25.0, "15 s to take a sick host out, and 10 s for the provider to move the floating address")
+_QUARANTINE_AND_FLOATING = (
+    25.0,
+    "15 s to take a sick host out, and 10 s for the provider to move the floating address",
+)
 _LOSS_PERCENT = 30
 _OF_DATA = {
     "database": _DATABASE,
@@ -230,7 +233,9 @@ class _Planner:
         if self.options.kill == "keepalived" and node != director:
             self.error(f"{node} does not hold the VIP, so nobody would miss its keepalived. Kill interface or host.")
         if self.options.kill == "loss" and node not in self.topology["quarantine"]:
-            self.error(f"Nothing would take {node} out for a lossy link: see docs/sick-hosts.md. Kill interface or host.")
+            self.error(
+                f"Nothing would take {node} out for a lossy link: see docs/sick-hosts.md. Kill interface or host."
+            )
 
     def _preempts(self, router: Mapping[str, Any], director: str) -> bool:
         return self.directors[director].preempt if router["preempt"] is None else bool(router["preempt"])

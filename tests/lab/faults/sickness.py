@@ -112,8 +112,8 @@ def sick(cluster: Cluster, name: str, host: str) -> Iterator[float]:
         if sickness.cure:
             cluster.run(host, sickness.cure)
         else:
-            cluster.unplug(host)
-            cluster.power_cycle(host)
+            cluster.shut_down(host)
+            cluster.power_on(host)
 
 
 def wait_until_out(cluster: Cluster, name: str, host: str, seconds: float = 40) -> str:

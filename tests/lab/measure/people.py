@@ -116,6 +116,10 @@ class People:
     def failed(self, since: float = 0) -> list[Request]:
         return [one for one in list(self.requests) if one.error and one.at >= since]
 
+    def interruptions(self) -> list[float]:
+        """Return when the session may have begun anew: a failed request can empty its file, or replace its cookie."""
+        return sorted(moment for one in self.failed() if one.kind == "session" for moment in (one.at, one.end))
+
     def confirmed(self, kind: str) -> list[str]:
         return [one.result for one in list(self.requests) if one.kind == kind and not one.error]
 

@@ -164,3 +164,10 @@ def test_refused(name):
     plan, words = REFUSED[name]
     assert list(plan()) == ["errors"]
     assert words in plan()["errors"]
+
+
+def test_brick_from_a_snapshot_is_replaced_only_beside_both_others():
+    a, b = (member(host, bricks={PATH: FOLDER | {"id": "", "restored": True}}) for host in "ab")
+    assert planned(a=a)["restored"] == {"a": [PATH], "b": [], "c": []}
+    assert commands(planned(a=a)) == [f"volume reset-brick ha-web-shared 10.0.0.1:{PATH} 10.0.0.1:{PATH} commit force"]
+    assert planned(a=a, b=b)["errors"] and planned(a=a, b=None)["errors"]

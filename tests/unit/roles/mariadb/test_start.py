@@ -8,7 +8,7 @@ from itertools import product
 from pathlib import Path
 
 import pytest
-from ha_web.database.start import FOUND, Peer, State, Wait, join, read_state, release, without_cluster
+from ha_web.database.start import FOUND, Peer, State, Wait, join, out_of_reach, read_state, release, without_cluster
 
 OLD, NEW = (10, 11), (11, 8)
 STOPPED, LAST = State("aa", clean=True), State("aa", clean=True, last_to_leave=True)
@@ -121,3 +121,9 @@ def test_one_that_may_have_been_left_out_waits(state: State, peer: Peer) -> None
 def test_an_arbitrator_lets_galera_decide_and_nobody_found() -> None:
     assert without_cluster(State("aa", remembers_members=True), [Peer("db2", "silent")], arbitrator=True) == []
     assert isinstance(without_cluster(LAST, [Peer("db2", "silent")], arbitrator=True), Wait)
+
+
+@pytest.mark.parametrize(("cluster", "missed"), [(("2",), []), (("2", "3"), ["db3"]), (("2", ""), ["9"])])
+def test_member_must_reach_all_that_are_in_the_cluster(cluster: tuple[str, ...], missed: list[str]) -> None:
+    config = {"peers": {"db2": "2", "db3": "3"}, "arbitrators": ["9"]}
+    assert out_of_reach(config, Peer("db2", "serving", members=cluster), lambda one: one == "2") == missed

@@ -10,6 +10,8 @@ from .model import BROKEN, HARMS, SICK, UNWELL, WEB, Case, Report, Symptom
 
 # So many times as bad as the worst of the others.
 _CONTRAST = 4
+# What these wait for may be slow on another host.
+_WAITS_FOR = {"php": ("mount",)}
 Reports = Mapping[str, Report]
 
 
@@ -58,7 +60,8 @@ def _symptoms(reports: Reports, host: str, least: float) -> Iterator[tuple[str, 
         if kind in HARMS and own.level >= least:
             # A drained server is idle, and proves nothing.
             peers = serving(reports, WEB) if kind == "php" else set(reports)
-            yield kind, own, [reports[one].symptoms[kind] for one in peers - {host} if kind in reports[one].symptoms]
+            alike = (kind, *_WAITS_FOR.get(kind, ()))
+            yield kind, own, [x for one in peers - {host} for name, x in reports[one].symptoms.items() if name in alike]
 
 
 def _links(reports: Reports) -> Iterator[tuple[tuple[str, str], Symptom]]:

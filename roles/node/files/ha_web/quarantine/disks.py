@@ -13,7 +13,9 @@ from pathlib import Path
 
 from .model import BROKEN, UNWELL, Reading
 
-_SLOW_S, _HANGS_S = 0.25, 3
+_SLOW_S, _HANGS_S = 0.25, 2.5
+# While programs queue for the processors, the kernel's workers do too.
+_SLOW_UNDER_LOAD_S = 1
 # Bytes a second. A disk that moves more is slow because it works: for a backup, or to catch up.
 _BUSY = 2 << 20
 _ERRORS = {errno.EROFS: "is read-only", **dict.fromkeys((errno.EIO, errno.EUCLEAN, errno.EBADMSG), "gives errors")}
@@ -26,7 +28,7 @@ class Disk:
     def __init__(self, name: str, folders: Sequence[str], beside: Sequence[str] = ()) -> None:
         self._name, self._folders, self._beside = name, folders, beside
         self._began: float | None = None
-        self._took_s, self._error, self._device = 0.0, (0.0, ""), 0
+        self._took_s, self._error, self._device = (0.0, 0.0), (0.0, ""), 0
         self._traffic: deque[tuple[float, int, int, int]] = deque(maxlen=8)
 
     def probe(self) -> None:
@@ -42,19 +44,24 @@ class Disk:
         except OSError as error:
             if error.errno in _ERRORS:
                 self._error = time.monotonic() + _ERROR_S, _ERRORS[error.errno]
-        self._took_s, self._began = time.monotonic() - began, None
+        self._took_s, self._began = (self._took_s[1], time.monotonic() - began), None
 
     def read(self) -> Reading:
         now = time.monotonic()
         if now < self._error[0]:
             return Reading(10 * BROKEN, f"{self._name} {self._error[1]}")
         waits_s = now - (self._began or now)
-        if (level := max(waits_s, self._took_s) / _SLOW_S) < UNWELL:
+        before_s, last_s = self._took_s
+        if (level := max(waits_s, last_s) / _SLOW_S) < UNWELL:
             self._traffic.clear()
             return Reading(level)
         read, written = self._rates(now)
         hangs = waits_s > _HANGS_S
-        busy = written + (0 if hangs else read) > _BUSY
+        running = int(Path("/proc/loadavg").read_bytes().split()[3].partition(b"/")[0])
+        loaded = running > 2 * len(os.sched_getaffinity(0)) + 1
+        # One slow write is a hiccup.
+        crawls = min(last_s, max(before_s, waits_s)) > (_SLOW_UNDER_LOAD_S if loaded else _SLOW_S * UNWELL)
+        busy = not (hangs or crawls) or written + (0 if hangs else read) > _BUSY
         return Reading(level, f"{self._name} {'hangs' if hangs else 'is very slow'}", busy)
 
     def _rates(self, now: float) -> tuple[float, float]:

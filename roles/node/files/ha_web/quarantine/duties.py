@@ -47,5 +47,5 @@ def _runs(unit: str) -> bool:
 
 def text(path: str) -> str:
     with suppress(OSError):
-        return Path(path).read_text(encoding="utf-8")
+        return Path(path).read_text(encoding="utf-8", errors="replace")
     return ""

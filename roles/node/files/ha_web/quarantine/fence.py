@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import ctypes
-import time
 from collections.abc import Collection, Iterator
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._galera.layout import CLIENT_PORT, MEMBER_PORTS
@@ -17,8 +16,6 @@ from .model import DATABASE, STORAGE, WEB, Settings
 POOL = "pool"
 _TABLE = "inet ha_web_quarantine"
 _NOTHING = f"table {_TABLE}\ndelete table {_TABLE}\n"
-# Somebody may have flushed the rule set.
-_RENEW_S = 2
 
 
 def ruleset(settings: Settings, out: Collection[tuple[str, str]]) -> str:
@@ -71,15 +68,22 @@ class Fence:
         self._library = ctypes.CDLL("libnftables.so.1")
         self._library.nft_ctx_new.restype = ctypes.c_void_p
         self._context = ctypes.c_void_p(self._library.nft_ctx_new(0))
-        self._rules, self._due = "", 0.0
+        self._library.nft_ctx_buffer_output(self._context)
+        self._rules = ""
         # Nor could the kernel load its modules.
         self._run((_table(["tcp dport 0"]) + _NOTHING).replace(_TABLE, f"{_TABLE}_test"))
 
     def apply(self, rules: str) -> None:
-        if rules != self._rules or (rules != _NOTHING and time.monotonic() > self._due):
+        """Raises OSError. So it does if somebody has flushed them, and then the next call loads them again."""
+        before, self._rules = self._rules, ""
+        if rules != before:
             self._run(rules)
-            self._rules, self._due = rules, time.monotonic() + _RENEW_S
+        elif rules != _NOTHING:
+            self._run(f"list chain {_TABLE} input")
+        self._rules = rules
 
     def _run(self, rules: str) -> None:
+        # That empties the buffer.
+        self._library.nft_ctx_get_output_buffer(self._context)
         if self._library.nft_run_cmd_from_buffer(self._context, rules.encode()):
             raise OSError("nftables has refused the rules")

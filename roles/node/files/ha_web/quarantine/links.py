@@ -72,8 +72,8 @@ class Link:
         return max(
             Reading(loss / _LOSS, "loses packets" if answered else "is cut, in one direction or both"),
             Reading((min(answered) - self._best_s) / _DELAY_S if answered else 0, "delays packets"),
-            Reading(BROKEN * (self._large_lost > 2), "loses large packets"),
-            Reading(BROKEN * self._flaps(now), "comes and goes"),
+            Reading(BROKEN * (self._large_lost > 2 and not loss), "loses large packets"),
+            Reading(2 * BROKEN * self._flaps(now), "comes and goes"),
         )
 
 

@@ -97,4 +97,5 @@ class Gauge:
         ranked = sorted(one for _at, one in self._readings)
         level = sorted(0 if one.busy else one.level for one in ranked)[len(ranked) // 4] if now >= self._full_at else 0
         peak = max(reading, ranked[len(ranked) * 3 // 4])
-        return Symptom(round(level, 2), round(peak.level, 2), peak.words if level >= UNWELL else "")
+        words = next(one.words for one in reversed(ranked) if not one.busy) if level >= UNWELL else ""
+        return Symptom(round(level, 2), round(peak.level, 2), words)

@@ -18,6 +18,8 @@ _STALLED_S, _DEAD_S = 3, 15
 _PRESENT_S = 2
 # A tier stumbles while it loses a host.
 _STUMBLE_S = 10
+# These have a backlog after a host has gone or come.
+_QUEUES, _BACKLOG_S = ("mount", "php"), 15
 # A host that has been well for so long makes room for a sick one.
 _MAKES_ROOM_S = 5
 # In probations: how soon a sickness is a relapse, and the longest probation.
@@ -29,6 +31,7 @@ class _Stay:
     """Of a host outside a tier."""
 
     probation_s: float
+    since: float
     unwell_at: float
     until: float
 
@@ -39,7 +42,7 @@ class Voter:
     def __init__(self, hosts: Sequence[str], tiers: Mapping[str, Sequence[str]], probation_s: float) -> None:
         self._hosts, self._tiers, self._probation_s = hosts, tiers, probation_s
         self.out: dict[str, Case] = {}
-        self._now = 0.0
+        self._now, self._changed_at = 0.0, -inf
         self._reports: Reports = {}
         self._heard_at: dict[str, float] = {}
         self._silent_at: dict[str, float] = {}
@@ -54,6 +57,7 @@ class Voter:
         self._count()
         out = [one.host for one in self.out.values()]
         cases = [*diagnosis.suspects(self._reports, self._hosts, out), *self._unheard()]
+        cases = [x for x in cases if x.kind not in _QUEUES or x.host in out or now - self._changed_at > _BACKLOG_S]
         cases.sort(key=lambda one: list(HARMS).index(one.kind))
         votes = {
             tier: self._choose(tier, [one for one in cases if one.host in hosts and tier in HARMS[one.kind]])
@@ -80,14 +84,17 @@ class Voter:
             if carried := [one for one in cases if 2 * counts[one.host] > len(self._hosts)]:
                 case = self.out[tier] = Counter(carried).most_common(1)[0][0]
                 self._note_stay(tier, case, tier in before and before[tier].host == case.host)
+        if before.keys() != self.out.keys():
+            self._changed_at = self._now
 
     def _note_stay(self, tier: str, case: Case, goes_on: bool) -> None:
         last = self._stays.get(key := (tier, case.host, case.kind))
         if not last or self._now - last.until > _RELAPSE * self._probation_s:
-            self._stays[key] = _Stay(self._probation_s, self._now, self._now)
+            self._stays[key] = _Stay(self._probation_s, self._now, self._now, self._now)
         # A few heartbeats that were lost are no return.
         elif not goes_on and self._now - last.until > _STALLED_S:
-            self._stays[key] = _Stay(min(2 * last.probation_s, _LONGEST * self._probation_s), self._now, self._now)
+            longer_s = min(2 * last.probation_s, _LONGEST * self._probation_s)
+            self._stays[key] = _Stay(longer_s, self._now, self._now, self._now)
         else:
             last.until = self._now
 
@@ -117,7 +124,8 @@ class Voter:
             stay.unwell_at = now
         if now - stay.unwell_at > (_MAKES_ROOM_S if cases else stay.probation_s):
             return None
-        return case
+        # The second of two bad links shows a moment later.
+        return own if own and own.kind == case.kind and now - stay.since < _STUMBLE_S else case
 
     def _can_spare(self, tier: str, host: str, grace_s: float) -> bool:
         """Data needs a quorum. A sick host is better than none."""

@@ -48,7 +48,7 @@ def _start_checks(settings: Settings) -> dict[str, Callable[[], Reading]]:
     if settings["host"] in settings["members"]:
         probed["database_disk"] = Disk("the disk of its database", [DATA], _SYSTEM_FOLDERS)
     if settings["host"] in settings["tiers"][WEB]:
-        probed["php"], checks["mount"] = web_server.Pools(), web_server.mounts
+        probed["php"], checks["mount"] = web_server.Pools(), web_server.Mounts().read
     for one in probed.values():
         repeat(one.probe)
     return checks | {kind: one.read for kind, one in probed.items()}

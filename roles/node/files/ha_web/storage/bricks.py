@@ -24,7 +24,7 @@ from typing import Any
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace
 from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import gauge, metric
-from ansible_collections.lvs.ha_web.plugins.module_utils._quarantine import FENCE
+from ansible_collections.lvs.ha_web.plugins.module_utils._quarantine import FENCE, standing
 
 from ..systemd import Notifier
 
@@ -43,7 +43,7 @@ _NAMED = 5
 # Of the disk, besides the reserve.
 _FILLING = 0.05
 _MEANINGS = {
-    "brick_up": "Whether this host's brick runs.",
+    "brick_up": "Whether this host's brick runs, and is not fenced.",
     "pending_files": "Files that another brick lacks.",
     "room_bytes": "What is left until writes are refused.",
     "filling": "Whether little is left.",
@@ -115,8 +115,9 @@ class Volume:
         size = disk.f_blocks * disk.f_frsize
         room = disk.f_bavail * disk.f_frsize - size * float(info.get("storage.reserve", 1)) / 100
         unhealed = islice(sorted(self._pending), _NAMED) if self._standstills > 1 else ()
+        fenced = "replicated_storage" in (own := standing()).tiers or self._name in own.outdated_disks
         return {
-            "brick_up": up,
+            "brick_up": up and not fenced,
             "pending_files": len(self._pending),
             "room_bytes": max(0, int(room)),
             "filling": room < size * _FILLING or disk.f_favail < disk.f_files * _FILLING,

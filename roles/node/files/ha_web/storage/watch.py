@@ -39,7 +39,7 @@ class Watcher(threading.Thread):
         super().__init__(daemon=True)
         self.share, self.state, self.settled = share, State(), False
         self._policy, self._changed = policy, changed
-        self._round_at = self._retry_at = time.monotonic()
+        self.asked_at = self._round_at = self._retry_at = time.monotonic()
 
     def hangs(self) -> bool:
         """The longest round is a detach in which each command times out."""
@@ -61,7 +61,9 @@ class Watcher(threading.Thread):
 
     def _check(self, probe: mounts.Probe, mount: bytes) -> None:
         share, seconds = self.share, self._policy.check_timeout
-        answer = probe.ask(_PAUSE_S / 2 if self.state.answer == decisions.SILENT else seconds)
+        if not (waits := self.state.answer == decisions.SILENT):
+            self.asked_at = time.monotonic()
+        answer = probe.ask(_PAUSE_S / 2 if waits else seconds)
         self._set(decisions.answered(self.state, answer, self._round_at))
         if self.state.there or mounts.mount_id(share) != mount:
             return
@@ -103,7 +105,7 @@ class Watcher(threading.Thread):
         self._round_at = time.monotonic()
 
 
-def mark(path: str, present: bool, text: str = "1\n") -> None:
+def mark(path: str, present: bool) -> None:
     """For nginx, and for keepalived, which must never read it empty."""
     with suppress(OSError):
         if not present:
@@ -111,7 +113,16 @@ def mark(path: str, present: bool, text: str = "1\n") -> None:
         elif not os.path.exists(path):
             # The uninstall of any role removes it while it is empty.
             make_folder(os.path.dirname(path))
-            replace(path, text, durable=False)
+            replace(path, "1\n", durable=False)
+
+
+def publish_silence(since: Mapping[str, float]) -> None:
+    """For the quarantine."""
+    with suppress(OSError):
+        if since:
+            replace(STORAGE_SILENT, json.dumps(since), durable=False)
+        else:
+            os.unlink(STORAGE_SILENT)
 
 
 def metrics(states: Mapping[Share, State]) -> str:
@@ -134,8 +145,7 @@ def main(path: str) -> NoReturn:
         changed.clear()
         ready = all(one.settled for one in watchers) or time.monotonic() > due
         states = {one.share: one.state for one in watchers}
-        silent = min((share.path for share, state in states.items() if state.answer == decisions.SILENT), default="")
-        mark(STORAGE_SILENT, bool(silent), silent)
+        publish_silence({one.share.path: one.asked_at for one in watchers if one.state.answer == decisions.SILENT})
         # After a restart the last verdict holds until there is a new one.
         if ready:
             mark(settings["unhealthy_file"], decisions.is_unhealthy(states, policy))

@@ -83,3 +83,9 @@ def test_refused(name):
     said = report_of(declared)
     assert words in said
     assert said.startswith("1 error")
+
+
+def test_hosts_watch_each_other_only_with_three_copies():
+    assert list(build(replicated()).quarantine) == ["lvs1", "lvs2", *THREE]
+    assert build(replicated("web1")).quarantine == build(replicated(ha_web_quarantine="no")).quarantine == {}
+    assert "ha_web_quarantine" in report_of(replicated(ha_web_quarantine="perhaps"))

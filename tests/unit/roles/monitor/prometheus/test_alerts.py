@@ -17,6 +17,7 @@ from unit.roles.monitor.prometheus.test_prometheus import RULES, TESTS, run
 from unit.roles.monitor.service import test_monitor_backups as backups
 from unit.roles.monitor.service import test_monitor_database as database
 from unit.roles.monitor.service import test_monitor_floating_address as floating
+from unit.roles.monitor.service import test_monitor_quarantine as quarantine
 from unit.roles.monitor.service import test_monitor_storage as storage
 from unit.roles.monitor.service.cluster import NOW, VIP, configuration, well
 from unit.roles.monitor.service.test_monitor_acme import CERTIFICATES
@@ -115,6 +116,11 @@ ACME_ALERTS = {
     "not loaded": [f"CertificateNotLoaded warning {WEB1}"],
 }
 FLOATING_ALERTS = {"unassigned": ["FloatingAddressAstray critical"], "no API": ["FloatingAddressApi warning"]}
+QUARANTINE_ALERTS = {
+    "sick": [f"Quarantined warning {WEB1}"],
+    "snapshot": [f"Snapshot warning {WEB1}"],
+    "snapshots": ["Snapshots critical"],
+}
 MAIL_ALERTS = {"no relay": [f"MailFailing warning {LVS1}", f"MailFailing warning {LVS2}"]}
 
 
@@ -172,6 +178,11 @@ def test_what_fires_for_the_floating_address(tmp_path: Path, name: str) -> None:
     fires(tmp_path, cluster, {**well(), **floating.changes(name)}, FLOATING_ALERTS[name])
 
 
+@pytest.mark.parametrize("name", QUARANTINE_ALERTS)
+def test_what_fires_for_the_quarantine(tmp_path: Path, name: str) -> None:
+    fires(tmp_path, configuration(tmp_path), {**well(), **quarantine.changes(name)}, QUARANTINE_ALERTS[name])
+
+
 def test_what_fires_for_mail(tmp_path: Path) -> None:
     mail = {"to": ["ops@example.org"], "sender": "", "relay": "mail", "port": 25, "url": ""}
     fires(tmp_path, configuration(tmp_path, mail=mail), well(), MAIL_ALERTS["no relay"])
@@ -205,6 +216,7 @@ def test_each_alert_is_seen_to_fire_and_is_in_the_manual() -> None:
         BACKUP_ALERTS,
         ACME_ALERTS,
         FLOATING_ALERTS,
+        QUARANTINE_ALERTS,
         MAIL_ALERTS,
     )
     here = {f"HaWeb{one.split()[0]}" for table in tables for alerts in table.values() for one in alerts}
