@@ -27,6 +27,8 @@ class SickSite(VisitedSite):
         self.groups["outside"]["hosts"].pop("plain", None)
         self.blog |= {"tasks": [], "cache": True}
         self.variables |= {
+            # With less than their priority, a run would get no time beside the visitors.
+            "ansible_python_interpreter": "/usr/bin/python3",
             "ha_web_monitor": True,
             "mariadb_disk_reserve": 32,
             "quarantine_probation": 10,

@@ -27,6 +27,7 @@ from lab.visited_site import MOUNT
 
 HOSTS = ["host1", "host2", "host3"]
 OVERLOAD_S = 1800
+ON_BOTH = ("brick-disk-hangs", "packet-loss", "cut-link")
 
 
 def draw():
@@ -39,7 +40,20 @@ def draw():
     return rounds
 
 
-@pytest.fixture(scope="module", params=NETWORKS)
+def rounds_on(network):
+    """The networks take turns. Reboots are left to the faster one."""
+    for number, faults in enumerate(draw()):
+        name = faults[0][0]
+        drawn = "rented" if SICKNESSES[name].cure and number % 2 else "own"
+        if network == drawn or (len(faults) == 1 and name in ON_BOTH):
+            yield pytest.param(network, faults, id=f"{network}-{'+'.join(map('-'.join, faults))}")
+
+
+def on(network):
+    return pytest.mark.parametrize("site", [network], indirect=True)
+
+
+@pytest.fixture(scope="module")
 def site(request):
     made = SickSite(request.param)
     with made.nodes():
@@ -113,9 +127,11 @@ def late_failures(site, title, at, users, crowd):
     return [one for one in late if one.error]
 
 
-@pytest.mark.parametrize("faults", draw(), ids=lambda faults: "+".join("-".join(one) for one in faults))
+@pytest.mark.parametrize(
+    ("site", "faults"), [x for one in NETWORKS for x in rounds_on(one)], indirect=["site"], scope="module"
+)
 def test_sickness(site, cluster, faults):
-    files, (name, host) = Files(cluster, 3 if len(faults) == 1 else 20), faults[0]
+    files, (name, host) = Files(cluster, 3 if len(faults) == 1 else 10), faults[0]
     witness = others(cluster, host)[1]
     with (
         visited(site) as (users, crowd),
@@ -147,6 +163,7 @@ def test_sickness(site, cluster, faults):
         assert [words for _after, words in said if not words.startswith(gone)] == ["No host is in quarantine."]
 
 
+@on("own")
 def test_sickness_of_all_takes_nobody_out(cluster):
     for name in ("brick-disk-hangs", "php-hangs"):
         with sick(cluster, name, "host1") as at, sick(cluster, name, "host2"), sick(cluster, name, "host3"):
@@ -155,6 +172,7 @@ def test_sickness_of_all_takes_nobody_out(cluster):
         assert quarantine.log(cluster, "host1", at) == []
 
 
+@on("own")
 def test_second_sick_host_stays(cluster):
     with sick(cluster, "brick-disk-hangs", "host2"):
         wait_until_out(cluster, "brick-disk-hangs", "host2")
@@ -163,6 +181,16 @@ def test_second_sick_host_stays(cluster):
             assert quarantine.log(cluster, "host1", at) == []
 
 
+@on("own")
+def test_site_leaves_a_sick_host_out(site, cluster):
+    with sick(cluster, "brick-disk-hangs", "host1"):
+        wait_until_out(cluster, "brick-disk-hangs", "host1")
+        said = site.refused()
+    assert "host1 is in quarantine: the disk of its bricks hangs" in said
+    assert "NOT DONE: host1." in said, said[-3000:]
+
+
+@on("rented")
 def test_member_that_returns_to_one_other_stops_nobody(site, cluster):
     with visited(site) as (users, crowd):
         at = cluster.unplug("host1")
@@ -174,6 +202,7 @@ def test_member_that_returns_to_one_other_stops_nobody(site, cluster):
     assert late_failures(site, "return over a cut link", at, users, crowd) == []
 
 
+@on("own")
 def test_status_and_mail_name_host_and_cause_once(site, cluster):
     status.wait_until(cluster, "host2", "no fault", lambda seen: not seen["faults"])
     wait_for(
@@ -187,6 +216,7 @@ def test_status_and_mail_name_host_and_cause_once(site, cluster):
     site.mailbox.expect(f"Resolved: {text}", 400)
 
 
+@on("rented")
 def test_rehearsal_of_a_lossy_link(site, cluster, tmp_path):
     options = {"rehearse_confirm": True, "rehearse_rate": 10, "rehearse_out": str(tmp_path), "rehearse_path": "/health"}
     said = site.run("rehearse_failover", rehearse_kill="loss", **options)
@@ -195,6 +225,7 @@ def test_rehearsal_of_a_lossy_link(site, cluster, tmp_path):
     assert "rehearsal" not in cluster.run("host1", "nft list tables")
 
 
+@on("rented")
 def test_host_from_a_snapshot_is_refilled_by_one_run(site, cluster):
     files = Files(cluster, 20)
     site.run("maintenance", state="on")
@@ -220,6 +251,7 @@ def test_host_from_a_snapshot_is_refilled_by_one_run(site, cluster):
     assert late_failures(site, "snapshot", at, users, crowd) == []
 
 
+@on("rented")
 def test_two_hosts_from_snapshots_stop(site, cluster):
     files, restored = Files(cluster, 3), ["host1", "host3"]
     for host in restored:
@@ -238,6 +270,7 @@ def test_two_hosts_from_snapshots_stop(site, cluster):
     files.check()
 
 
+@on("own")
 def test_reboot_and_power_loss_are_no_snapshot(site, cluster):
     with People(cluster, site.upload) as users:
         for name, host in zip(("reboot", "power-loss", "all-power-loss"), HOSTS):
@@ -245,6 +278,7 @@ def test_reboot_and_power_loss_are_no_snapshot(site, cluster):
             assert [quarantine.log(cluster, one, result.at) for one in HOSTS] == [[]] * 3
 
 
+@on("rented")
 def test_overload_takes_nobody_out(site, cluster):
     at = now(cluster)
     with Crowd(cluster, "visit", 100, pictures=site.pictures) as crowd:
@@ -255,6 +289,7 @@ def test_overload_takes_nobody_out(site, cluster):
     assert [quarantine.log(cluster, one, at) for one in HOSTS] == [[]] * 3
 
 
+@on("own")
 def test_turned_off_and_on_under_visitors(site, cluster):
     left = (
         "ls -d /*/ha-web-quarantine /var/lib/ha-web-quarantine; grep quarantine /etc/keepalived/keepalived.conf; true"

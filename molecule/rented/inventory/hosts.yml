@@ -63,6 +63,7 @@ all:
     mariadb_settings: {innodb_log_file_size: 8M}
     mariadb_galera_options: {gcache.size: 16M}
     mariadb_disk_reserve: 32
+    quarantine_probation: 10
     lab_project: "{{ inventory_dir }}/../../.."
     lab_name: ha-web-rented
     lab_networks:

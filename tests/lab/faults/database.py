@@ -67,7 +67,7 @@ def _cut_off(database: Database, writes: Writes, victim: str) -> None:
 
 
 def _link_cut(database: Database, writes: Writes, victim: str) -> None:
-    """Between it and the writer, for 8 s: the third member relays. Only TCP is cut, since VRRP has no relay."""
+    """Between it and the writer, for 8 s: the third member relays. Only TCP is cut, or one end would go."""
     cluster, chain = database.cluster, "ip link_cut input"
     cut = f"add table ip link_cut; add chain {chain} {{ type filter hook input priority -500; }}"
     writer = cluster.address(database.holders()[0])

@@ -99,7 +99,7 @@ def test_backlog_after_a_return_takes_nobody_out():
     cluster = Cluster()
     cluster.run(3, a_memory=2)
     cluster.run(PROBATION_S + 2)
-    assert cluster.run(10, b_php=5) == {}
+    assert cluster.run(6, b_php=5) == {}
     assert cluster.run(10, b_php=5) == {"web": "b"}
 
 

@@ -71,7 +71,9 @@ class Fence:
         self._library.nft_ctx_buffer_output(self._context)
         self._rules = ""
         # Nor could the kernel load its modules.
-        self._run((_table(["tcp dport 0"]) + _NOTHING).replace(_TABLE, f"{_TABLE}_test"))
+        self._run(
+            (_table([*_connections(_set((0, 1)), server="0.0.0.0")]) + _NOTHING).replace(_TABLE, f"{_TABLE}_test")
+        )
 
     def apply(self, rules: str) -> None:
         """Raises OSError. So it does if somebody has flushed them, and then the next call loads them again."""

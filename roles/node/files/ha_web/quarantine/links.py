@@ -99,7 +99,8 @@ class Links:
         self._rounds.append((self._number, {name: self._send(address) for name, address in self._peers.items()}))
 
     def symptoms(self, heard: Collection[str], now: float) -> dict[str, Symptom]:
-        return {name: one.symptom(name in heard, now) for name, one in self._links.items() if one.known}
+        found = {name: one.symptom(name in heard, now) for name, one in self._links.items()}
+        return {name: one for name, one in found.items() if self._links[name].known}
 
     def silent(self) -> list[str]:
         return [name for name, one in self._links.items() if one.silent and one.known]

@@ -19,7 +19,7 @@ _PRESENT_S = 2
 # A tier stumbles while it loses a host.
 _STUMBLE_S = 10
 # These have a backlog after a host has gone or come.
-_QUEUES, _BACKLOG_S = ("mount", "php"), 15
+_QUEUES, _BACKLOG_S = ("mount", "php"), 10
 # A host that has been well for so long makes room for a sick one.
 _MAKES_ROOM_S = 5
 # In probations: how soon a sickness is a relapse, and the longest probation.
@@ -125,7 +125,7 @@ class Voter:
         if now - stay.unwell_at > (_MAKES_ROOM_S if cases else stay.probation_s):
             return None
         # The second of two bad links shows a moment later.
-        return own if own and own.kind == case.kind and now - stay.since < _STUMBLE_S else case
+        return own if own and own.kind == case.kind == "link" and now - stay.since < _STUMBLE_S else case
 
     def _can_spare(self, tier: str, host: str, grace_s: float) -> bool:
         """Data needs a quorum. A sick host is better than none."""

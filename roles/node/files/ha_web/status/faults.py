@@ -73,7 +73,8 @@ def _left_behind(situation: Situation) -> list[Finding]:
     live = {(one["application"], one["release"]) for node in state["web"] for one in node["releases"]}
     for name in sorted({name for name, release in live if any(x == name and y != release for x, y in live)}):
         text = f"The web servers have different releases of {name}."
-        found.append(Finding("warning", "releases_differ", text, "site gives all the one that was deployed last.", []))
+        remedy, servers = "site gives all the one that was deployed last.", [one["name"] for one in state["web"]]
+        found.append(Finding("warning", "releases_differ", text, remedy, [], suspects=servers))
     return found
 
 

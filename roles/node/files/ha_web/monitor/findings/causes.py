@@ -52,7 +52,7 @@ _RULES: Mapping[str, Sequence[tuple[Callable[[Iterable[bool]], bool], Sequence[s
 # A host in quarantine explains what is found of it alone, unless that is unrelated, and some of what it has a share in.
 _QUARANTINE = ("snapshots", "snapshot", "quarantined")
 _UNRELATED = (*_QUARANTINE, "disk_full", "storage_filling", "storage_unhealed", "drained", "standby")
-_SHARED_WITH_QUARANTINE = ("tables_differ", "weight_drift", "pages_failing", "maintenance_differs", "tasks_stalled")
+_SHARED = ("releases_differ", "tables_differ", "weight_drift", "pages_failing", "maintenance_differs", "tasks_stalled")
 
 
 class Cause(NamedTuple):
@@ -86,8 +86,7 @@ def causes(situation: Situation, found: Sequence[Finding]) -> list[Cause]:
         return ((name, index[kind, name]) for name in names if (kind, name) in index)
 
     def root(number: int) -> int:
-        suspects = found[number].suspects or found[number].nodes
-        for enough, possible in _rules(kinds[number]):
+        for enough, possible, suspects in _rules(kinds[number], found[number]):
             others = [pair for kind in possible for pair in firsts(kind, suspects, kinds[number])]
             explained = {name for name, other in others if other != number}
             if explained and enough(name in explained for name in suspects):
@@ -102,10 +101,13 @@ def causes(situation: Situation, found: Sequence[Finding]) -> list[Cause]:
     return list(made.values())
 
 
-def _rules(kind: str) -> Iterator[tuple[Callable[[Iterable[bool]], bool], Sequence[str]]]:
+def _rules(kind: str, one: Finding) -> Iterator[tuple[Callable[[Iterable[bool]], bool], Sequence[str], Sequence[str]]]:
+    """Yield each with the suspects."""
     if kind not in _UNRELATED:
-        yield (any if kind in _SHARED_WITH_QUARANTINE else all), _QUARANTINE
-    yield from _RULES.get(kind, ())
+        yield all, _QUARANTINE, one.nodes
+    yield from ((*rule, one.suspects or one.nodes) for rule in _RULES.get(kind, ()))
+    if kind in _SHARED:
+        yield any, _QUARANTINE, [*one.nodes, *one.suspects]
 
 
 def _kind(situation: Situation, one: Finding) -> str:
