@@ -225,7 +225,7 @@ def test_rehearsal_of_a_lossy_link(site, cluster, tmp_path):
     assert "rehearsal" not in cluster.run("host1", "nft list tables")
 
 
-@on("rented")
+@on("own")
 def test_host_from_a_snapshot_is_refilled_by_one_run(site, cluster):
     files = Files(cluster, 20)
     site.run("maintenance", state="on")
@@ -234,7 +234,7 @@ def test_host_from_a_snapshot_is_refilled_by_one_run(site, cluster):
     site.blog["source"] = site.another_release()
     site.run("deploy")
     files.change("host2")
-    with visited(site) as (users, crowd):
+    with People(cluster, site.upload) as users, Crowd(cluster, "visit", 2, 10, site.pictures) as crowd:
         at = snapshots.restore(cluster, "host1")
         text = "host1 was restored from a snapshot, and does not serve."
         status.wait_until(cluster, "host2", text, lambda seen: [x["text"] for x in seen["faults"]] == [text])
@@ -243,12 +243,19 @@ def test_host_from_a_snapshot_is_refilled_by_one_run(site, cluster):
         files.check(MOUNT)
         assert "host1 was restored from a snapshot" in site.refused("run", command="true")
         assert "host1" not in {one.server for one in crowd.requests if one.at > at}
+    assert late_failures(site, "snapshot", at, users, crowd) == []
+    # Beside those visitors the nodes' one processor heals a file in seconds.
+    with Crowd(cluster, "rare", 1, 2, site.pictures) as pictures, Crowd(cluster, "page", 1, 20) as pages:
         site.run()
+    tell(site, f"refill: {pictures}; {pages}")
+    wait_until_whole(cluster)
+    copies = {host: Storage(cluster).digests(host, UPLOADS) for host in HOSTS}
+    assert copies["host1"] == copies["host2"]
+    assert users.losses(copies, users.interruptions()) == pictures.failed == pages.failed == []
     files.check()
     assert "deleted1.png:old" in files.read("host1", f"{BRICKS}/outdated-*/ha-web-{UPLOADS}")
     seen = status.wait_until(cluster, "host1", "no fault", lambda seen: not seen["faults"])
     assert seen["maintenance"] == [] and len(set(seen["releases"]["blog"].values())) == 1
-    assert late_failures(site, "snapshot", at, users, crowd) == []
 
 
 @on("rented")

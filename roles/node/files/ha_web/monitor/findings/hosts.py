@@ -182,7 +182,9 @@ def _mail(situation: Situation) -> Iterator[Finding]:
     if not (mail := situation.configuration.mail):
         return
     for name in situation.configuration.monitors:
-        if reach(situation.seen(name)) == "ok" and not sends_mail(situation.seen(name)):
+        seen = situation.seen(name)
+        yields = latest(seen).one("ha_web_quarantine_out", host=name, tier="directors")
+        if reach(seen) == "ok" and not sends_mail(seen) and not yields:
             yield Finding(
                 "warning",
                 "mail_failing",
