@@ -18,8 +18,8 @@ NETWORKS = {"own": HOSTS, "rented": REPO / "molecule/rented/inventory/hosts.yml"
 
 
 class SickSite(VisitedSite):
-    # A host from the past is filled with all of them.
-    pictures = 300
+    # A host from the past is filled with all of them, at about one a second.
+    pictures = 60
 
     def __init__(self, network: str) -> None:
         super().__init__(f"sick-{network}", NETWORKS[network])
