@@ -159,7 +159,7 @@ def test_other_spelling_gives_the_same_value(name: str, given: Any, meant: Any) 
         ("site", {"batch": "50%"}, "is not a whole number"),
         ("site", {"drain_timeout": "nan"}, "is not a number"),
         ("rehearse_failover", {"rehearse_rate": 5000}, "is more than 1000"),
-        ("rehearse_failover", {"rehearse_kill": "network"}, "is not one of keepalived, interface, host"),
+        ("rehearse_failover", {"rehearse_kill": "network"}, "is not one of keepalived, interface, loss, host"),
         ("database_switchover", {"writer": ["db1", "db2"]}, "must be one value"),
         ("drain", {}, "node: is missing"),
         ("maintenance", {}, "state: is missing"),

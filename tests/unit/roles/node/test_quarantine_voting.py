@@ -44,6 +44,7 @@ class Cluster:
             pool=[one for one in HOSTS if one not in idle + out.get("web", Case("", "")).host],
             votes=self.votes[host],
             left=left,
+            starting=levels.get("starting") == host,
         )
 
 
@@ -62,6 +63,8 @@ def everywhere(host):
         ({"ab": 3, "ac": 3}, everywhere("a")),
         ({"ab": 10}, everywhere("b")),
         ({"a_php": 5}, {"web": "a"}),
+        ({"ab": 10, "starting": "a"}, {}),
+        ({"ab": 3, "ac": 3, "starting": "b"}, everywhere("a")),
         ({"a_memory": 0.9}, {}),
         ({"a_brick_disk": 9, "b_brick_disk": 3}, {}),
         ({"ab": 3, "ac": 3, "bc": 2}, {}),

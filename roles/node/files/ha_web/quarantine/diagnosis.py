@@ -21,7 +21,7 @@ def suspects(reports: Reports, hosts: Sequence[str], out: Sequence[str]) -> list
         Case(host, kind, own.words)
         for host in hosts
         for kind, own, others in _symptoms(reports, host, SICK)
-        if _stands_out(own, others)
+        if _stands_out(own, others) and not (kind == "link" and _comes_up(reports, host))
     ]
 
     def rank(case: Case) -> tuple[int, ...]:
@@ -43,6 +43,10 @@ def serving(reports: Reports, tier: str) -> set[str]:
     if tier == WEB:
         return {host for one in reports.values() for host in one.pool if host in reports}
     return {host for host, one in reports.items() if tier in one.serves}
+
+
+def _comes_up(reports: Reports, host: str) -> bool:
+    return reports[host].starting or all(reports[peer].starting for peer in _bad_links(reports, host))
 
 
 def _stands_out(own: Symptom, others: Sequence[Symptom]) -> bool:

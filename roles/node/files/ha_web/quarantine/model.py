@@ -70,6 +70,8 @@ class Report(NamedTuple):
     outdated: bool = False
     # The database's writers that it is, or hears.
     writers: Sequence[str] = ()
+    # After a boot its links come up one by one.
+    starting: bool = False
     stopping: bool = False
 
 

@@ -35,7 +35,7 @@ from .writer import CLAIM_S, Writer
 _TICK_S, _TICKS_IN_A_BEAT = 0.1, 3
 # Clients need so long to find a host that has returned.
 _RECONNECT_S = 5
-_UNHEARD_S = 30
+_UNHEARD_S, _STARTING_S = 30, 20
 _SYSTEM_FOLDERS = ("/var/lib", "/var/log")
 _MCL_CURRENT, _MCL_FUTURE_ON_FAULT = 1, 6
 
@@ -126,6 +126,7 @@ class Watcher:
             serves=[x for x in self._duties.serves if x not in self._out_at or now - self._out_at[x] > _RECONNECT_S],
             pool=self._duties.pool,
             writers=writers,
+            starting=now < _STARTING_S,
         )
 
     def _enforce(self, now: float) -> None:
