@@ -12,8 +12,8 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs.layout impor
 
 from .model import DATABASE, STORAGE, WEB, Settings
 
-# Beside the tiers: a web server that fails its health checks, and keeps its mounts and the database.
-POOL = "pool"
+# Beside the tiers: a web server's connections to bricks and database. Their end frees the locks of its requests.
+CLIENTS = "clients"
 _TABLE = "inet ha_web_quarantine"
 _NOTHING = f"table {_TABLE}\ndelete table {_TABLE}\n"
 
@@ -41,11 +41,10 @@ def _matches(settings: Settings, tier: str, host: str) -> Iterator[str]:
     if tier == DATABASE:
         yield from _connections(_set(MEMBER_PORTS), server=address)
         yield from _connections(_set(MEMBER_PORTS), client=address)
-    if tier in (WEB, POOL) and (ports := settings["ports"].get(host)):
+    if tier == WEB and (ports := settings["ports"].get(host)):
         for one in settings["addresses"][host]:
             yield f"{'ip6' if ':' in one else 'ip'} daddr {one} tcp dport {_set(ports)}"
-    # That frees the locks which its requests hold.
-    if tier == WEB:
+    if tier == CLIENTS:
         yield from _connections(bricks, client=address)
         # The writer's own clients come from the VIP.
         for client in (address, *[settings["vip"]] * (host == settings["host"])) if settings["vip"] else ():

@@ -35,6 +35,8 @@ from .writer import CLAIM_S, Writer
 _TICK_S, _TICKS_IN_A_BEAT = 0.1, 3
 # Clients need so long to find a host that has returned.
 _RECONNECT_S = 5
+# By then a server's visitors have been disconnected. Its error pages could replace their sessions' cookies.
+_EJECTION_S = 5
 _UNHEARD_S, _STARTING_S = 30, 20
 _SYSTEM_FOLDERS = ("/var/lib", "/var/log")
 _MCL_CURRENT, _MCL_FUTURE_ON_FAULT = 1, 6
@@ -73,6 +75,7 @@ class Watcher:
         self._report = Report()
         self._out_at: dict[str, float] = {}
         self._accounted_at = dict.fromkeys(self._peers, 0.0)
+        self._clients_until = 0.0
         self._files: dict[str, str] = {}
         self._said: list[str] = []
 
@@ -134,7 +137,7 @@ class Watcher:
         outdated, settings = self._report.outdated, self._settings
         away = {
             STORAGE: settings["bricks"] and not self._snapshots.bricks_may_serve(),
-            fence.POOL: not self._snapshots.verified or (outdated and not os.path.exists(layout.UPDATING)),
+            WEB: not self._snapshots.verified or (outdated and not os.path.exists(layout.UPDATING)),
             DIRECTORS: outdated or (self._is_cut_off(now) and os.path.exists(STORAGE_UNHEALTHY)),
         }
         own = [*self._report.left, *filter(away.get, away)]
@@ -142,6 +145,11 @@ class Watcher:
         if self._host in settings["tiers"][DIRECTORS]:
             self._write(layout.DIRECTOR_FILE, f"{DIRECTORS in own:d}\n")
         out = {(tier, one.host) for tier, one in self._voter.out.items()} | {(tier, self._host) for tier in own}
+        # Its brick does not keep a server from finishing its requests.
+        if not (server := self._voter.out.get(WEB)) or server.kind == "brick_disk":
+            self._clients_until = now + _EJECTION_S
+        elif now > self._clients_until:
+            out.add((fence.CLIENTS, server.host))
         with suppress(OSError):
             self._fence.apply(rules := fence.ruleset(settings, out))
             self._write(layout.FENCE, rules)
