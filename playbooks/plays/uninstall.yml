@@ -45,8 +45,6 @@
       ansible.builtin.include_role:
         name: lvs.ha_web.quarantine
         tasks_from: uninstall
-      vars:
-        packages_restore_later: false
       when: ha_web_topology.groups.database + ha_web_topology.groups.replicated_storage != []
 
     - name: Remove scheduled tasks, workers and backups
