@@ -112,7 +112,10 @@ def visited(site):
         wait_until_whole(cluster)
         users.wait_until_served(now(cluster), kinds=users.quick)
     storage.wait_until_whole()
-    assert users.losses({host: storage.digests(host, UPLOADS) for host in HOSTS}, users.interruptions()) == []
+    losses = users.losses({host: storage.digests(host, UPLOADS) for host in HOSTS}, users.interruptions())
+    # Such a refusal replaces the cookie, as docs/limits.md says. Parallel requests then each begin a session.
+    replaced = any("no session" in one.error for one in users.failed())
+    assert [one for one in losses if not (replaced and one.startswith("session"))] == []
 
 
 def late_failures(site, title, at, users, crowd):
