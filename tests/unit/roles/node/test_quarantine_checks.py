@@ -27,7 +27,7 @@ FAST = 0.001
 )
 def test_link(trips, words):
     link = Link()
-    for number, trip in enumerate([FAST] * 20 + (trips * 220)[:220]):
+    for number, trip in enumerate([FAST] * 20 + (trips * 295)[:295]):
         link.add(trip, not number % 10, number / 10)
         symptom = link.symptom(True, number / 10)
     assert (symptom.words, symptom.level >= 1) == (words, bool(words))

@@ -33,7 +33,7 @@ class Link:
         self._gauge = Gauge(0)
         self._best_s, self._large_worked = inf, False
         self.lost = self._large_lost = 0
-        self._returned_at = self._flapped_at = -inf
+        self._returned_at, self._flapped_at = (-inf, -inf), -inf
 
     @property
     def known(self) -> bool:
@@ -50,8 +50,8 @@ class Link:
             self._large_lost = self._large_lost + 1 if trip_s == inf and self._large_worked and not self.lost else 0
             return
         if self.silent and self.known and trip_s < inf:
-            self._flapped_at = now if now - self._returned_at < _FLAPPING_S else self._flapped_at
-            self._returned_at = now
+            self._flapped_at = now if now - self._returned_at[0] < 2 * _FLAPPING_S else self._flapped_at
+            self._returned_at = self._returned_at[1], now
         self._best_s = min(self._best_s, trip_s)
         self.lost = self.lost + 1 if trip_s == inf else 0
         self._trips.append(trip_s)
