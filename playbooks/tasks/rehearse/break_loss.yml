@@ -34,6 +34,7 @@
     cmd: timeout 20 sh -c 'until grep --quiet "its link" /run/ha-web-quarantine/standing.json; do sleep 0.5; done'
   delegate_to: "{{ __rehearse_plan.node }}"
   register: __rehearse_quarantined
+  # The next task fails, and says why.
   failed_when: false
 
 - name: Check that the host was taken out
