@@ -11,12 +11,12 @@ import socket
 import struct
 import time
 from contextlib import suppress
-from pathlib import Path
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._overlay.layout import INTERFACE
 from ansible_collections.lvs.ha_web.plugins.module_utils._quarantine import DIRECTOR_FILE
 from ansible_collections.lvs.ha_web.plugins.module_utils._track_paths import STANDBY
 
+from ..files import text
 from .election import FIT, LEAVING, NO_SERVERS
 
 RUN = "/run/ha-web-floating-address"
@@ -31,18 +31,12 @@ class Fitness:
         self._serves_until = 0.0
 
     def read(self) -> int:
-        if re.search(r"(?m)^ +-> \S+ +\S+ +[1-9]", _text("/proc/net/ip_vs")):
+        if re.search(r"(?m)^ +-> \S+ +\S+ +[1-9]", text("/proc/net/ip_vs")):
             self._serves_until = time.monotonic() + _EMPTY_S
         if time.monotonic() > self._serves_until:
             return NO_SERVERS
-        leaves = os.path.exists(LEAVES) or any(_text(one).strip() == "1" for one in (DIRECTOR_FILE, STANDBY))
+        leaves = os.path.exists(LEAVES) or any(text(one).strip() == "1" for one in (DIRECTOR_FILE, STANDBY))
         return LEAVING if leaves else FIT
-
-
-def _text(path: str) -> str:
-    with suppress(OSError):
-        return Path(path).read_text(encoding="latin-1")
-    return ""
 
 
 def holds(vip: str) -> bool:

@@ -8,13 +8,12 @@ import json
 import os
 import re
 import socket
-from contextlib import suppress
-from pathlib import Path
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._galera.layout import FIGURES
 from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs.layout import STATUS
 from ansible_collections.lvs.ha_web.plugins.module_utils._track_paths import STANDBY
 
+from ..files import text
 from .model import DATABASE, DIRECTORS, STORAGE, WEB, Settings
 
 
@@ -43,9 +42,3 @@ class Duties:
 
 def _runs(unit: str) -> bool:
     return os.path.lexists(f"/run/systemd/units/invocation:{unit}.service")
-
-
-def text(path: str) -> str:
-    with suppress(OSError):
-        return Path(path).read_text(encoding="utf-8", errors="replace")
-    return ""

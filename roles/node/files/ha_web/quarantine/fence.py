@@ -18,18 +18,29 @@ _TABLE = "inet ha_web_quarantine"
 _NOTHING = f"table {_TABLE}\ndelete table {_TABLE}\n"
 
 
-def ruleset(settings: Settings, out: Collection[tuple[str, str]]) -> str:
+def ruleset(settings: Settings, out: Collection[tuple[str, str]], muted: bool) -> str:
+    """``out`` has tiers and hosts. No answer leaves this host's servers while they are ``muted``."""
     matches = [one for tier, host in sorted(out) for one in _matches(settings, tier, host)]
-    return _table(matches) if matches else _NOTHING
+    muted_ports = settings["ports"].get(settings["host"], ()) if muted else ()
+    return _table(matches, muted_ports) if matches or muted_ports else _NOTHING
 
 
-def _table(matches: Collection[str]) -> str:
-    rules = "".join(f"  {match} reject with tcp reset\n" for match in matches)
-    chains = "".join(
-        f" chain {hook} {{\n  type filter hook {hook} priority -20\n  tcp flags & rst == rst accept\n{rules} }}\n"
-        for hook in ("input", "output")
-    )
+def _table(matches: Collection[str], muted_ports: Collection[int]) -> str:
+    resets = ["tcp flags & rst == rst accept", *(f"{match} reject with tcp reset" for match in matches)]
+    chains = _chain("input", resets) + _chain("output", [*resets, *_mute(muted_ports)])
     return f"{_NOTHING}table {_TABLE} {{\n{chains}}}\n"
+
+
+def _chain(hook: str, rules: Collection[str]) -> str:
+    return "\n  ".join([f" chain {hook} {{", f"type filter hook {hook} priority -20", *rules]) + "\n }\n"
+
+
+def _mute(ports: Collection[int]) -> Iterator[str]:
+    """A new visitor repeats its SYN, and finds another server. An answer becomes a reset, which so finds its way."""
+    if ports:
+        answer = f"oif != lo tcp sport {_set(ports)}"
+        yield f"{answer} tcp flags & syn == syn drop"
+        yield f"{answer} tcp flags set rst"
 
 
 def _matches(settings: Settings, tier: str, host: str) -> Iterator[str]:
@@ -70,9 +81,8 @@ class Fence:
         self._library.nft_ctx_buffer_output(self._context)
         self._rules = ""
         # Nor could the kernel load its modules.
-        self._run(
-            (_table([*_connections(_set((0, 1)), server="0.0.0.0")]) + _NOTHING).replace(_TABLE, f"{_TABLE}_test")
-        )
+        trial = _table([*_connections(_set((0, 1)), server="0.0.0.0")], (0, 1)) + _NOTHING
+        self._run(trial.replace(_TABLE, f"{_TABLE}_test"))
 
     def apply(self, rules: str) -> None:
         """Raises OSError. So it does if somebody has flushed them, and then the next call loads them again."""

@@ -35,8 +35,10 @@ from .writer import CLAIM_S, Writer
 _TICK_S, _TICKS_IN_A_BEAT = 0.1, 3
 # Clients need so long to find a host that has returned.
 _RECONNECT_S = 5
-# By then a server's visitors have been disconnected. Its error pages could replace their sessions' cookies.
-_EJECTION_S = 5
+# A server mutes itself before it loses shares and database: its error pages could replace the cookies of sessions.
+_MUTING_S = 1
+# So does one that is cut off, until it has ejected itself. It may be the last one, and so not for ever.
+_EJECTION_S = 15
 _UNHEARD_S, _STARTING_S = 30, 20
 _SYSTEM_FOLDERS = ("/var/lib", "/var/log")
 _MCL_CURRENT, _MCL_FUTURE_ON_FAULT = 1, 6
@@ -75,7 +77,7 @@ class Watcher:
         self._report = Report()
         self._out_at: dict[str, float] = {}
         self._accounted_at = dict.fromkeys(self._peers, 0.0)
-        self._clients_until = 0.0
+        self._clients_until = self._connected_at = 0.0
         self._files: dict[str, str] = {}
         self._said: list[str] = []
 
@@ -147,11 +149,14 @@ class Watcher:
         out = {(tier, one.host) for tier, one in self._voter.out.items()} | {(tier, self._host) for tier in own}
         # Its brick does not keep a server from finishing its requests.
         if not (server := self._voter.out.get(WEB)) or server.kind == "brick_disk":
-            self._clients_until = now + _EJECTION_S
-        elif now > self._clients_until:
+            self._clients_until = now + _MUTING_S
+        elif now > self._clients_until or server.host == self._host:
             out.add((fence.CLIENTS, server.host))
+        if not self._is_cut_off(now):
+            self._connected_at = now
+        muted = (fence.CLIENTS, self._host) in out or _MUTING_S < now - self._connected_at < _EJECTION_S
         with suppress(OSError):
-            self._fence.apply(rules := fence.ruleset(settings, out))
+            self._fence.apply(rules := fence.ruleset(settings, out, muted))
             self._write(layout.FENCE, rules)
 
     def _publish(self, reports: Mapping[str, Report], outdated: list[str], now: float) -> None:

@@ -14,7 +14,7 @@ from pathlib import Path
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._track_paths import STORAGE_SILENT
 
-from .duties import text
+from ..files import text
 from .model import SICK, Reading
 
 _SOCKETS = "/run/php/ha-web-"

@@ -12,7 +12,7 @@ from math import inf
 from ansible_collections.lvs.ha_web.plugins.module_utils._galera.layout import FIGURES, TRACK_FILE
 
 from ..database.vip import holds
-from .duties import text
+from ..files import text
 
 # For so long a writer's word counts. With VRRP's own wait, that is less than Galera needs to go on without it.
 CLAIM_S = 1.5
