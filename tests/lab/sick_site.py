@@ -6,10 +6,12 @@ from __future__ import annotations
 
 import gzip
 import posixpath
+import subprocess
 import tarfile
 import uuid
 
 from . import playbook, provider
+from .in_nodes.people import SITE
 from .settings import REPO
 from .tools import applications
 from .visited_site import HOSTS, VisitedSite
@@ -44,6 +46,14 @@ class SickSite(VisitedSite):
             top = posixpath.dirname(next(one for one in archive.getnames() if one.endswith("wp-login.php")))
             archive.addfile(tarfile.TarInfo(posixpath.join(top, f"{uuid.uuid4()}.txt")))
         return str(target)
+
+    def another_certificate(self) -> str:
+        """Declare a new one for the site on its own network, and return it."""
+        certificate, key = self._folder / "site.crt", self._folder / "site.key"
+        make = f"openssl req -x509 -newkey rsa:2048 -nodes -days 90 -subj /CN={SITE} -addext subjectAltName=DNS:{SITE}"
+        subprocess.run([*make.split(), "-out", certificate, "-keyout", key], check=True, capture_output=True)
+        self.variables["nginx_sites"][0]["tls"] = {"certificate": str(certificate), "key": str(key)}
+        return certificate.read_text()
 
     def prepare(self) -> None:
         playbook.output(self.cluster.engine, self.inventory, REPO / "tests/soak/sick/prepare.yml")

@@ -11,7 +11,7 @@ from contextlib import contextmanager, nullcontext
 import pytest
 from lab import playbook
 from lab.faults import snapshots
-from lab.faults.hosts import inject, now, wait_until_whole
+from lab.faults.hosts import inject, lose_power, now, wait_until_whole
 from lab.faults.sickness import BOUND_S, LINKS, SICKNESSES, others, sick, wait_until_out
 from lab.in_nodes.people import SITE
 from lab.measure import people, quarantine, status
@@ -112,10 +112,7 @@ def visited(site):
         wait_until_whole(cluster)
         users.wait_until_served(now(cluster), kinds=users.quick)
     storage.wait_until_whole()
-    losses = users.losses({host: storage.digests(host, UPLOADS) for host in HOSTS}, users.interruptions())
-    # Such a refusal replaces the cookie, as docs/limits.md says. Parallel requests then each begin a session.
-    replaced = any("no session" in one.error for one in users.failed())
-    assert [one for one in losses if not (replaced and one.startswith("session"))] == []
+    assert users.losses({host: storage.digests(host, UPLOADS) for host in HOSTS}, users.interruptions()) == []
 
 
 def late_failures(site, title, at, users, crowd):
@@ -185,6 +182,17 @@ def test_second_sick_host_stays(cluster):
 
 
 @on("own")
+def test_sick_host_is_taken_back_when_another_dies(site, cluster):
+    with visited(site):
+        with sick(cluster, "database-disk-crawls", "host2"):
+            wait_until_out(cluster, "database-disk-crawls", "host2")
+            at = lose_power(cluster, ["host3"])
+            wait_for("its return", lambda: quarantine.out(cluster, "host1") == {}, 60, every=1)
+            tell(site, f"a death during a quarantine: taken back after {now(cluster) - at:.0f} s")
+        cluster.power_cycle("host3")
+
+
+@on("own")
 def test_site_leaves_a_sick_host_out(site, cluster):
     with sick(cluster, "brick-disk-hangs", "host1"):
         wait_until_out(cluster, "brick-disk-hangs", "host1")
@@ -235,7 +243,10 @@ def test_host_from_a_snapshot_is_refilled_by_one_run(site, cluster):
     snapshots.take(cluster, "host1")
     site.run("maintenance", state="off")
     site.blog["source"] = site.another_release()
-    site.run("deploy")
+    task = {"name": "mark", "schedule": "* * * * *", "servers": "all", "command": "logger --tag lab-mark ran"}
+    site.variables["ha_web_tasks"] = [task]
+    certificate = site.another_certificate()
+    site.run()
     files.change("host2")
     with People(cluster, site.upload) as users, Crowd(cluster, "visit", 2, 10, site.pictures) as crowd:
         at = snapshots.restore(cluster, "host1")
@@ -246,6 +257,7 @@ def test_host_from_a_snapshot_is_refilled_by_one_run(site, cluster):
         files.check(MOUNT)
         assert "host1 was restored from a snapshot" in site.refused("run", command="true")
         assert "host1" not in {one.server for one in crowd.requests if one.at > at}
+        assert cluster.run("host1", f"journalctl --quiet --unit='ha-web-task@*' --since=@{at:.0f}") == ""
     assert late_failures(site, "snapshot", at, users, crowd) == []
     # Beside those visitors the nodes' one processor heals a file in seconds.
     with Crowd(cluster, "rare", 1, 2, site.pictures) as pictures, Crowd(cluster, "page", 1, 20) as pages:
@@ -259,6 +271,10 @@ def test_host_from_a_snapshot_is_refilled_by_one_run(site, cluster):
     assert "deleted1.png:old" in files.read("host1", f"{BRICKS}/outdated-*/ha-web-{UPLOADS}")
     seen = status.wait_until(cluster, "host1", "no fault", lambda seen: not seen["faults"])
     assert seen["maintenance"] == [] and len(set(seen["releases"]["blog"].values())) == 1
+    presented = f"openssl s_client -connect {cluster.address('host1')}:443 -servername {SITE} </dev/null"
+    assert certificate in cluster.run("host1", presented)
+    marked = f"journalctl --quiet --identifier=lab-mark --since=@{at:.0f}"
+    wait_for("the new task", lambda: cluster.run("host1", marked), 120, every=2)
 
 
 @on("rented")
@@ -300,14 +316,15 @@ def test_overload_takes_nobody_out(site, cluster):
 
 
 @on("own")
-def test_turned_off_and_on_under_visitors(site, cluster):
+def test_turned_off_on_and_changed_under_visitors(site, cluster):
     left = (
         "ls -d /*/ha-web-quarantine /var/lib/ha-web-quarantine; grep quarantine /etc/keepalived/keepalived.conf; true"
     )
     with People(cluster, site.upload) as users:
         site.run(ha_web_quarantine=False)
         assert [cluster.run(host, left) for host in HOSTS] == [""] * 3
-        site.run()
+        site.run(quarantine_probation=20)
+        assert all(playbook.recap(site.run("site", "--tags=quarantine"))[host] for host in HOSTS)
     assert users.failed() == []
     assert not any(playbook.recap(site.run("site", "--tags=quarantine")).values())
     assert "No finding." in site.run("audit")
