@@ -307,7 +307,8 @@ def _manager(entry: Entry) -> tuple[int, dict[str, str]]:
         values["pm.process_idle_timeout"] = f"{entry.integer('process_idle_timeout', (1, 86400), 10)}s"
     if kind == "dynamic":
         whole_range = (1, 100_000)
-        most = entry.integer("max_spare_servers", whole_range, max(children // 2, 1))
+        # PHP-FPM kills and replaces a spare worker that takes a second to end. On a busy host that never stops.
+        most = entry.integer("max_spare_servers", whole_range, children)
         least = entry.integer("min_spare_servers", whole_range, max(min(children // 8, most), 1))
         start = entry.integer("start_servers", whole_range, min(max(children // 4, least), most))
         if not least <= start <= most <= children:

@@ -80,8 +80,9 @@ watch)
     } | while read -rt 60 line || (($? > 128)); do
         tick
         ((now < ${alive:-0})) || { NOTIFY_SOCKET=$systemd systemd-notify WATCHDOG=1 && alive=$((now + 50)); }
-        # What is added takes nothing away. The quarantine keeps its own table.
-        case $line in *ha_web_quarantine*) continue ;; *begin* | *Deleted* | *delete* | *'state UP'*) ;; *) continue ;; esac
+        # What is added takes nothing away. Two programs keep their own tables.
+        case $line in *ha_web_quarantine* | *ha_web_reset*) continue ;; esac
+        case $line in *begin* | *Deleted* | *delete* | *'state UP'*) ;; *) continue ;; esac
         # A change comes in many lines: the look comes when they pause, or after 2 s.
         until=$((now + 2))
         while ((now < until)) && read -rt 0.2 _; do tick; done

@@ -39,7 +39,7 @@ class Watcher(threading.Thread):
         super().__init__(daemon=True)
         self.share, self.state, self.settled = share, State(), False
         self._policy, self._changed = policy, changed
-        self.asked_at = self._round_at = self._retry_at = time.monotonic()
+        self.asked_at = self._round_at = self._retry_at = self._client_until = time.monotonic()
 
     def hangs(self) -> bool:
         """The longest round is a detach in which each command times out."""
@@ -67,13 +67,21 @@ class Watcher(threading.Thread):
         self._set(decisions.answered(self.state, answer, self._round_at))
         if self.state.there or mounts.mount_id(share) != mount:
             return
-        if decisions.must_remount(share, self.state, partial(mounts.client_runs, share)):
+        if decisions.must_remount(share, self.state, self._client_runs):
             print(f"<4>Unmounting {share.path}: {os.strerror(self.state.answer)}.", flush=True)
             mounts.unmount(share, seconds, "--lazy")
         elif decisions.must_detach(share, self.state, self._policy, time.monotonic(), self._host_answers):
             print(f"<4>Unmounting {share.path} by force.", flush=True)
             mark(share.away_file, True)
             mounts.detach(share, seconds)
+
+    def _client_runs(self) -> bool:
+        """To look reads all processes, and a host in quarantine would do that each second."""
+        if time.monotonic() > self._client_until:
+            if not mounts.client_runs(self.share):
+                return False
+            self._client_until = time.monotonic() + _RETRY_S
+        return True
 
     def _host_answers(self) -> bool:
         return mounts.port_state(self.share.servers[0], self.share.port, 1) != "silent"
