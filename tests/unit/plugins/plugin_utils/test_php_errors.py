@@ -144,7 +144,7 @@ def test_wrong(wishes: dict[str, Any], problem: str, remedy: str) -> None:
         ),
         (
             {"min_spare_servers": 4, "start_servers": 2},
-            "min_spare_servers 4, start_servers 2, max_spare_servers 8, max_children 16 are not in ascending order.",
+            "min_spare_servers 4, start_servers 2, max_spare_servers 16, max_children 16 are not in ascending order.",
             "Make each at most the next, or set only max_children.",
         ),
         (
@@ -278,7 +278,7 @@ def test_all_is_told_at_once() -> None:
 
 @pytest.mark.parametrize(
     ("children", "numbers"),
-    [(1, (1, 1, 1)), (2, (1, 1, 1)), (3, (1, 1, 1)), (8, (2, 1, 4)), (16, (4, 2, 8)), (100, (25, 12, 50))],
+    [(1, (1, 1, 1)), (2, (1, 1, 2)), (3, (1, 1, 3)), (8, (2, 1, 8)), (16, (4, 2, 16)), (100, (25, 12, 100))],
 )
 def test_spare_servers_follow_the_number_of_children(children: int, numbers: tuple[int, int, int]) -> None:
     found = directives({"max_children": children})

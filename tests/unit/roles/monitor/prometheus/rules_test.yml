@@ -3,7 +3,7 @@
 # Each query names all alerts that fire at that moment: the others must not. test_alerts.py has each finding.
 ---
 rule_files: [../../../../../roles/monitor/files/rules.yml]
-evaluation_interval: 5s
+evaluation_interval: 15s
 
 tests:
   - name: A router and a server come and go
@@ -34,7 +34,7 @@ tests:
     promql_expr_test:
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 25s}
       - expr: ALERTS{alertstate="firing"}
-        eval_time: 70s
+        eval_time: 75s
         exp_samples:
           - value: 1
             labels: >-
@@ -57,7 +57,7 @@ tests:
       - {series: 'ha_web_finding{code="node_down", node="a", text="Down.", remedy="Start."}', values: _ _ 1}
       - {series: 'ha_web_finding{code="node_down", node="b", text="Refuses.", remedy="Look."}', values: 1 1 1}
     alert_rule_test:
-      - eval_time: 20s
+      - eval_time: 30s
         alertname: HaWebNodeDown
         exp_alerts:
           - exp_labels: {code: node_down, node: a, severity: critical}

@@ -201,7 +201,7 @@ def fires(tmp_path: Path, cluster: Configuration, scrapes: Scrapes, alerts: list
         ],
     }
     file = tmp_path / "test.yml"
-    file.write_text(yaml.safe_dump({"rule_files": [str(RULES)], "evaluation_interval": "5s", "tests": [test]}))
+    file.write_text(yaml.safe_dump({"rule_files": [str(RULES)], "evaluation_interval": "15s", "tests": [test]}))
     run("test", "rules", file)
 
 

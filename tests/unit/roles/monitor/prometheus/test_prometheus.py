@@ -72,14 +72,10 @@ def test_what_is_scraped() -> None:
     }
     assert jobs["opcache"]["metrics_path"] == "/opcache"
     assert [one["labels"] for one in jobs["node"]["static_configs"]] == [{"node": one["name"]} for one in NODES]
-    assert {name: job["scrape_interval"] for name, job in jobs.items()} == {
-        "findings": "10s",
-        "node": "5s",
-        "nginx": "10s",
-        "apache": "10s",
-        "opcache": "10s",
-        "broker": "10s",
+    assert {name: job["scrape_interval"] for name, job in jobs.items() if "scrape_interval" in job} == {
+        "findings": "10s"
     }
+    assert yaml.safe_load(rendered())["global"] == {"scrape_interval": "15s", "evaluation_interval": "15s"}
 
 
 def test_rules() -> None:
