@@ -37,6 +37,9 @@ class SickSite(VisitedSite):
             "lab_project": str(REPO),
             "lab_volumes": [],
         }
+        # As on their own network. Checks of each second take a tenth of the nodes' one processor.
+        web = {"name": "web", "ports": [80, 443], "check": {"interval": 2, "timeout": 3}}
+        self.variables.setdefault("ha_web_virtual_services", [web])
 
     def another_release(self) -> str:
         """Return a source that has one more file."""

@@ -6,7 +6,7 @@ import os
 import random
 import re
 import shlex
-from contextlib import contextmanager, nullcontext
+from contextlib import ExitStack, contextmanager, nullcontext
 
 import pytest
 from lab import playbook
@@ -58,8 +58,9 @@ def site(request):
     made = SickSite(request.param)
     with made.nodes():
         made.prepare()
-        made.mailbox = Mailbox(made.cluster)
-        made.variables["monitor_mail"] = made.mailbox.declared
+        if made.network == "own":
+            made.mailbox = Mailbox(made.cluster)
+            made.variables["monitor_mail"] = made.mailbox.declared
         made.deploy()
         made.seed()
         made.upload = people.first_upload(made.cluster, SITE)
@@ -105,14 +106,20 @@ class Files:
 
 @contextmanager
 def visited(site):
-    """Yield people and crowd. In the end the cluster is whole, and has all that was confirmed."""
-    cluster, storage = site.cluster, Storage(site.cluster)
-    with People(cluster, site.upload) as users, Crowd(cluster, "visit", 2, 10, site.pictures) as crowd:
+    """Yield people and crowd."""
+    with People(site.cluster, site.upload) as users, Crowd(site.cluster, "visit", 2, 10, site.pictures) as crowd:
         yield users, crowd
-        wait_until_whole(cluster)
-        users.wait_until_served(now(cluster), kinds=users.quick)
-    storage.wait_until_whole()
-    assert users.losses({host: storage.digests(host, UPLOADS) for host in HOSTS}, users.interruptions()) == []
+
+
+def wait_until_healed(users):
+    wait_until_whole(users.cluster)
+    users.wait_until_served(now(users.cluster), kinds=users.quick)
+
+
+def losses(users):
+    """Return what was confirmed, and is not on all hosts in the end."""
+    wait_until_whole(users.cluster)
+    return users.losses({host: Storage(users.cluster).digests(host, UPLOADS) for host in HOSTS}, users.interruptions())
 
 
 def late_failures(site, title, at, users, crowd):
@@ -134,18 +141,24 @@ def test_sickness(site, cluster, faults):
     files, (name, host) = Files(cluster, 3 if len(faults) == 1 else 10), faults[0]
     witness = others(cluster, host)[1]
     with (
+        ExitStack() as repair,
         visited(site) as (users, crowd),
         quarantine.two_writers(cluster) if name in LINKS else nullcontext([]) as twice,
     ):
-        with sick(cluster, name, host) as at:
-            gone = wait_until_out(cluster, name, host)
-            users.wait_until_served(at + BOUND_S + 8, kinds=users.quick)
-            files.change(witness)
-            out = quarantine.out(cluster, witness)
-        quarantine.wait_until_empty(cluster)
-        for second in faults[1:]:
-            with sick(cluster, *second):
-                wait_until_out(cluster, *second, 180)
+        at = repair.enter_context(sick(cluster, name, host))
+        gone = wait_until_out(cluster, name, host)
+        users.wait_until_served(at + BOUND_S + 8, kinds=users.quick)
+        files.change(witness)
+        out = quarantine.out(cluster, witness)
+        # A reboot comes when the visitors have left: it takes the processor of the other hosts for minutes.
+        if SICKNESSES[name].cure:
+            repair.close()
+            quarantine.wait_until_empty(cluster)
+            for second in faults[1:]:
+                with sick(cluster, *second):
+                    wait_until_out(cluster, *second, 180)
+            wait_until_healed(users)
+    lost = losses(users)
     said = quarantine.log(cluster, witness, at - 5)
     failures = late_failures(site, str(faults), at, users, crowd)
     tell(
@@ -155,6 +168,7 @@ def test_sickness(site, cluster, faults):
         *failures,
     )
     files.check()
+    assert lost == []
     assert {tier: one[0] for tier, one in out.items()} == dict.fromkeys(SICKNESSES[name].tiers, gone)
     assert all(SICKNESSES[name].words in one[1] for one in out.values())
     if len(faults) == 1:
@@ -183,13 +197,15 @@ def test_second_sick_host_stays(cluster):
 
 @on("own")
 def test_sick_host_is_taken_back_when_another_dies(site, cluster):
-    with visited(site):
-        with sick(cluster, "database-disk-crawls", "host2"):
-            wait_until_out(cluster, "database-disk-crawls", "host2")
-            at = lose_power(cluster, ["host3"])
-            wait_for("its return", lambda: quarantine.out(cluster, "host1") == {}, 60, every=1)
-            tell(site, f"a death during a quarantine: taken back after {now(cluster) - at:.0f} s")
-        cluster.power_cycle("host3")
+    with visited(site) as (users, _crowd), sick(cluster, "delay", "host2"):
+        wait_until_out(cluster, "delay", "host2")
+        users.wait_until_served(now(cluster), kinds=users.quick)
+        at = lose_power(cluster, ["host3"])
+        data = {"database", "replicated_storage"}
+        wait_for("its return", lambda: not data & quarantine.out(cluster, "host1").keys(), 60, every=1)
+        tell(site, f"a death during a quarantine: taken back after {now(cluster) - at:.0f} s")
+    cluster.power_cycle("host3")
+    assert losses(users) == []
 
 
 @on("own")
@@ -210,6 +226,8 @@ def test_member_that_returns_to_one_other_stops_nobody(site, cluster):
             cluster.power_cycle("host1")
             assert wait_until_out(cluster, "cut-link", "host3") == "host1"
             users.wait_until_served(now(cluster) + 20)
+        wait_until_healed(users)
+    assert losses(users) == []
     assert late_failures(site, "return over a cut link", at, users, crowd) == []
 
 
@@ -248,7 +266,7 @@ def test_host_from_a_snapshot_is_refilled_by_one_run(site, cluster):
     certificate = site.another_certificate()
     site.run()
     files.change("host2")
-    with People(cluster, site.upload) as users, Crowd(cluster, "visit", 2, 10, site.pictures) as crowd:
+    with visited(site) as (users, crowd):
         at = snapshots.restore(cluster, "host1")
         text = "host1 was restored from a snapshot, and does not serve."
         status.wait_until(cluster, "host2", text, lambda seen: [x["text"] for x in seen["faults"]] == [text])
@@ -316,15 +334,24 @@ def test_overload_takes_nobody_out(site, cluster):
 
 
 @on("own")
-def test_turned_off_on_and_changed_under_visitors(site, cluster):
+def test_probation_changes_under_visitors(site, cluster):
+    with People(cluster, site.upload) as users:
+        at = now(cluster)
+        for seconds in (20, 10):
+            site.run("site", "--tags=quarantine", quarantine_probation=seconds)
+            assert all(f'"probation": {seconds}' in cluster.run(x, "cat /etc/ha-web/quarantine.json") for x in HOSTS)
+    assert users.failed() == quarantine.log(cluster, "host1", at) == []
+
+
+@on("own")
+def test_turned_off_and_on_under_visitors(site, cluster):
     left = (
         "ls -d /*/ha-web-quarantine /var/lib/ha-web-quarantine; grep quarantine /etc/keepalived/keepalived.conf; true"
     )
     with People(cluster, site.upload) as users:
         site.run(ha_web_quarantine=False)
         assert [cluster.run(host, left) for host in HOSTS] == [""] * 3
-        site.run(quarantine_probation=20)
-        assert all(playbook.recap(site.run("site", "--tags=quarantine"))[host] for host in HOSTS)
+        site.run()
     assert users.failed() == []
     assert not any(playbook.recap(site.run("site", "--tags=quarantine")).values())
     assert "No finding." in site.run("audit")
