@@ -1,15 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""What a visitor gets from a server that the quarantine has muted."""
+"""What visitors and PHP get from a web server that the quarantine has fenced."""
 
 import socket
 import subprocess
+from contextlib import suppress
 
 import pytest
-from ha_web.quarantine.fence import Fence, ruleset
+from ha_web.quarantine.fence import CLIENTS, Fence, ruleset
 
 SERVER = "10.9.7.1", 8070
-SETTINGS = {"host": "own", "ports": {"own": [SERVER[1]]}}
+SETTINGS = {"host": "own", "hosts": {"own": "10.9.0.1"}, "vip": SERVER[0], "ports": {"own": [SERVER[1]]}}
 NETWORK = f"""
 ip netns add visitor
 ip link add fenced type veth peer eth0 netns visitor
@@ -34,7 +35,7 @@ def server():
 @pytest.fixture
 def mute():
     fence = Fence()
-    yield lambda muted: fence.apply(ruleset(SETTINGS, (), muted))
+    yield lambda muted: fence.apply(ruleset(SETTINGS, [(CLIENTS, "own")] * muted, muted))
     fence.apply(ruleset(SETTINGS, (), False))
 
 
@@ -70,3 +71,13 @@ def test_host_still_reaches_its_own_server(server, mute):
     with socket.create_connection(SERVER, 30) as own, server.accept()[0] as connection:
         connection.sendall(b"well")
         assert own.recv(4) == b"well"
+
+
+def test_writer_can_end_the_wait_of_its_own_clients(server, mute):
+    with socket.create_server((SERVER[0], 3306)) as writer, socket.create_connection((SERVER[0], 3306), 10) as client:
+        with writer.accept()[0]:
+            mute(True)
+        with suppress(ConnectionResetError):
+            assert client.recv(1) == b""
+        with pytest.raises(ConnectionRefusedError):
+            socket.create_connection((SERVER[0], 3306), 10)

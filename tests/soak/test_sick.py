@@ -18,7 +18,7 @@ from lab.measure import people, quarantine, status
 from lab.measure.crowd import Crowd
 from lab.measure.database import Database
 from lab.measure.monitor_mail import Mailbox
-from lab.measure.people import UPLOADS, People
+from lab.measure.people import LEISURELY, UPLOADS, People
 from lab.measure.storage import BRICKS, Storage
 from lab.report import wait_for
 from lab.settings import BUILD
@@ -107,7 +107,8 @@ class Files:
 @contextmanager
 def visited(site):
     """Yield people and crowd."""
-    with People(site.cluster, site.upload) as users, Crowd(site.cluster, "visit", 2, 10, site.pictures) as crowd:
+    cluster = site.cluster
+    with People(cluster, site.upload, LEISURELY) as users, Crowd(cluster, "visit", 2, 10, site.pictures) as crowd:
         yield users, crowd
 
 

@@ -34,6 +34,8 @@ class Habits(NamedTuple):
 _OF_TESTS = Habits(
     "blog.example.test", "private", {"download": 2, "session": 2, "flock": 2, "page": 12, "post": 20, "upload": 20}
 )
+# Beside monitor, cron and a crowd, they leave the nodes' one processor some time to heal a host.
+LEISURELY = _OF_TESTS._replace(seconds=_OF_TESTS.seconds | {"session": 4, "flock": 4, "upload": 30})
 
 
 class Request(NamedTuple):
@@ -68,7 +70,7 @@ class People:
         self.cluster = cluster
         self.kinds = list(habits.seconds)
         # Those that nobody has to wait long for.
-        self.quick = [kind for kind, seconds in habits.seconds.items() if seconds <= 2]
+        self.quick = [kind for kind, seconds in habits.seconds.items() if seconds <= 4]
         self.requests: list[Request] = []
         # Earlier requests belong to the result of a fault.
         self.judged_until = 0.0

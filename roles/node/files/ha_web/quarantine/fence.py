@@ -57,9 +57,11 @@ def _matches(settings: Settings, tier: str, host: str) -> Iterator[str]:
             yield f"{'ip6' if ':' in one else 'ip'} daddr {one} tcp dport {_set(ports)}"
     if tier == CLIENTS:
         yield from _connections(bricks, client=address)
-        # The writer's own clients come from the VIP.
-        for client in (address, *[settings["vip"]] * (host == settings["host"])) if settings["vip"] else ():
-            yield from _connections(str(CLIENT_PORT), client=client, server=settings["vip"])
+        if vip := settings["vip"]:
+            yield from _connections(str(CLIENT_PORT), client=address, server=vip)
+        # The writer's own clients come from the VIP. When that has left, only the server can end their wait.
+        if vip and host == settings["host"]:
+            yield f"ip saddr {vip} ip daddr {vip} tcp dport {CLIENT_PORT}"
 
 
 def _connections(ports: str, client: str = "0.0.0.0/0", server: str = "0.0.0.0/0") -> Iterator[str]:
