@@ -143,11 +143,11 @@ def record(kind: str, act: Callable[[int], str], number: int) -> None:
 
 
 def use(address: str, upload: str, name: str, habits: str) -> None:
-    site, status, seconds = json.loads(habits)
+    site, status, seconds, patience = json.loads(habits)
     ended = threading.Event()
     signal.signal(signal.SIGTERM, lambda *_: ended.set())
     tell(pid=os.getpid())
-    editor, visitor = Browser(address, site), Browser(address, site)
+    editor, visitor = Browser(address, site, patience), Browser(address, site)
     editor.log_in()
     if "session" in seconds:
         visitor.count("in=session")

@@ -12,6 +12,7 @@ from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
 from ..cluster import Cluster
+from ..in_nodes.people import PATIENCE_S
 from ..node_program import NodeProgram
 from ..report import LabError, wait_for
 from ..settings import IN_NODES
@@ -23,19 +24,21 @@ _LOGGED_OUT = ("RefusedError: 401", "RefusedError: 403")
 
 
 class Habits(NamedTuple):
-    """The site's name, the status of new posts, and by kind the seconds between two requests."""
+    """The site's name, the status of new posts, by kind the seconds between two requests, and the editor's patience."""
 
     site: str
     status: str
     seconds: dict[str, int]
+    patience_s: int = PATIENCE_S
 
 
 # Sessions and locks need count.php in the site. More of WordPress would starve a member that joins.
 _OF_TESTS = Habits(
     "blog.example.test", "private", {"download": 2, "session": 2, "flock": 2, "page": 12, "post": 20, "upload": 20}
 )
-# Beside monitor, cron and a crowd, they leave the nodes' one processor some time to heal a host.
-LEISURELY = _OF_TESTS._replace(seconds=_OF_TESTS.seconds | {"session": 4, "flock": 4, "upload": 30})
+# Beside monitor, cron and a crowd, they leave the nodes' one processor some time to heal a host. While that is full,
+# an upload through the overlay can take over a minute: the editor waits for as long as the rented hosts' PHP does.
+LEISURELY = _OF_TESTS._replace(seconds=_OF_TESTS.seconds | {"session": 4, "flock": 4, "upload": 30}, patience_s=180)
 
 
 class Request(NamedTuple):
