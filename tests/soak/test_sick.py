@@ -178,6 +178,18 @@ def test_sickness(site, cluster, faults):
         assert [words for _after, words in said if not words.startswith(gone)] == ["No host is in quarantine."]
 
 
+@on("rented")
+def test_master_that_wakes_stays_out(site, cluster):
+    with visited(site) as (users, crowd):
+        with sick(cluster, "stalled", "host1") as at:
+            users.wait_until_served(at + 60, 120, users.quick)
+        woke = now(cluster)
+        wait_until_healed(users)
+    failures = late_failures(site, f"a master wakes after {woke - at:.0f} s", at, users, crowd)
+    assert [one for one in failures if not (one.at < woke + 3 and one.end > woke - 1)] == []
+    assert losses(users) == []
+
+
 @on("own")
 def test_sickness_of_all_takes_nobody_out(cluster):
     for name in ("brick-disk-hangs", "php-hangs"):

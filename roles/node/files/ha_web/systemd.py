@@ -17,7 +17,7 @@ class Notifier:
         self.environment = dict(os.environ)
         self._socket = os.environ.pop("NOTIFY_SOCKET", "")
         # Each message wakes systemd.
-        self._every_s = int(os.environ.pop("WATCHDOG_USEC", "0")) / 3e6
+        self._every_s = min(int(os.environ.pop("WATCHDOG_USEC", "0")) / 3e6, 60)
         self._due, self._status = 0.0, ""
 
     def ready(self, status: str) -> None:

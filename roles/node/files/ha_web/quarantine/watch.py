@@ -8,6 +8,7 @@ import ctypes
 import json
 import os
 import signal
+import sys
 import threading
 import time
 from collections.abc import Callable, Mapping
@@ -204,8 +205,9 @@ def main() -> None:
         began = time.monotonic()
         watcher.tick(number, now)
         systemd.ready("Watching")
-        if threading.active_count() == threads:
-            systemd.alive()
+        systemd.alive()
+        if threading.active_count() != threads:
+            sys.exit("A check has crashed.")
         if stopping.is_set():
             watcher.stop(now)
             return
