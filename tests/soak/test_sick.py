@@ -218,7 +218,8 @@ def test_sick_host_is_taken_back_when_another_dies(site, cluster):
         wait_for("its return", lambda: not data & quarantine.out(cluster, "host1").keys(), 60, every=1)
         tell(site, f"a death during a quarantine: taken back after {now(cluster) - at:.0f} s")
     cluster.power_cycle("host3")
-    assert losses(users) == []
+    # For seconds the shares have no quorum, and PHP then begins a new session.
+    assert [one for one in losses(users) if not one.startswith("session")] == []
 
 
 @on("own")
