@@ -282,6 +282,8 @@ def test_host_from_a_snapshot_is_refilled_by_one_run(site, cluster):
     files.change("host2")
     with visited(site) as (users, crowd):
         at = snapshots.restore(cluster, "host1")
+        # Until it has booted and joined, the nodes' one processor has no time for their reports.
+        Database(cluster).wait_until_whole(900)
         text = "host1 was restored from a snapshot, and does not serve."
         status.wait_until(cluster, "host2", text, lambda seen: [x["text"] for x in seen["faults"]] == [text])
         cluster.run("host1", "systemctl start ha-web-storage glusterd && systemctl restart ha-web-quarantine")
