@@ -240,7 +240,8 @@ def test_member_that_returns_to_one_other_stops_nobody(site, cluster):
             cluster.power_cycle("host1")
             assert wait_until_out(cluster, "cut-link", "host3") == "host1"
             users.wait_until_served(now(cluster) + 20)
-        wait_until_healed(users)
+        # As after other reboots, its database catches up when the visitors have left.
+        quarantine.wait_until_empty(cluster)
     assert losses(users) == []
     assert late_failures(site, "return over a cut link", at, users, crowd) == []
 
