@@ -19,7 +19,7 @@ ip link set fenced up
 ip -n visitor address add 10.9.7.2/24 dev eth0
 ip -n visitor link set eth0 up
 """
-ANSWER = b"HTTP/1.0 200 OK\r\nSet-Cookie: PHPSESSID=new\r\n\r\n" + 100_000 * b"x"
+ANSWER = b"HTTP/1.0 200 OK\r\nSet-Cookie: PHPSESSID=new\r\n\r\n" + 5000 * b"x"
 CURL_RESET = 56
 
 
