@@ -16,6 +16,12 @@ GATES = "/run/ha-web-gates"
 MARK = ".ha-web-release"
 # A link in each release. nginx keys cached pages by where it leads.
 PAGES = ".ha-web-pages"
+# In a release that differs from its source: what was changed in the dashboard.
+CHANGES = ".ha-web-changes"
+# What version control and desktops leave among the files. No release has it from outside.
+LITTER = re.compile(
+    rf"\.(git|hg|svn|DS_Store|_.*)|__MACOSX|Thumbs\.db|desktop\.ini|{'|'.join(map(re.escape, (MARK, PAGES, CHANGES)))}"
+)
 # In the first shared folder. Who touches it purges the page cache of all servers.
 PURGE = ".ha-web-purge"
 # A request with this cookie is not answered from the page cache.
@@ -43,6 +49,8 @@ class Application:
     gate: str
     source: str = ""
     ref: str = ""
+    build: str = ""
+    build_env: dict[str, str] = field(default_factory=dict, repr=False)
     server_names: list[str] = field(default_factory=list)
     public: str = ""
     front_controller: str = ""
@@ -66,6 +74,8 @@ class Application:
     hold: list[str] = field(default_factory=list)
     warm: list[str] = field(default_factory=list)
     keep: int = 3
+    # Patterns of the paths that its PHP may replace by a release; none without dashboard_installs.
+    changeable: list[str] = field(default_factory=list)
     sessions: bool = False
     # The name of its database, and of its user there.
     database: str = ""

@@ -16,7 +16,7 @@ from .._apache.hosts import SERVER_NAME
 from .._fields import Entry, Problems, entries, is_acme, quote, quote_name
 from .._mariadb.accounts import usable
 from .._scheduler.declaration import tasks, workers
-from . import kinds, settings, users
+from . import build, kinds, settings, users
 
 VARIABLE = "ha_web_applications"
 KEYS = (
@@ -25,10 +25,11 @@ KEYS = (
     *("writable", "shared_files", "links", "each", "install", "administrator", "title", "url", "settings", "secrets"),
     *("private", "access", "htaccess", "extensions", "upload_size", "cache", "login_cookies", "uncached", "revalidate"),
     *("published", "vary_headers", "vary_cookies", "ignored_cookies", "ignored_parameters", "fast_uploads"),
-    *("user", "uid", "tasks", "workers"),
+    *("user", "uid", "tasks", "workers", "build", "build_env", "dashboard_installs"),
 )
 _INSIDE = re.compile(r"((?!\.{1,2}/)[A-Za-z0-9_.-]+/)+")
 _PATH = re.compile(r"/[A-Za-z0-9_./-]*")
+_PATTERN = re.compile(r"((?!\.{1,2}(/|$))[A-Za-z0-9_.*-]+(/|$))+")
 _PAGE = re.compile(r"/[!-~]*")
 _URL_PATH = re.compile(r"/|/?((?!\.{1,2}(/|$))[A-Za-z0-9_.~@+-]+(/|$))+")
 _URL = re.compile(r"(?ai)https?://([\w.-]+|\[[0-9a-f:]+\])(:[0-9]{1,5})?/?")
@@ -88,6 +89,8 @@ def _application(name: str, entry: Entry) -> Application:
         gate=f"{GATES}/{name}.gate",
         source=_source(entry),
         ref=entry.match("ref", _REF, "a branch, tag or commit", 'Write it in quotes: "1.10".'),
+        **build.read(entry),
+        changeable=_changeable(entry),
         server_names=entry.words("server_names", SERVER_NAME, "a host name", "Write www.example.org."),
         public=public,
         front_controller=entry.match("front_controller", _PATH, "the path of a URL", "Write /index.php."),
@@ -194,6 +197,13 @@ def _administrator(entry: Entry, install: str) -> dict[str, str]:
         "HA_WEB_ADMIN_PASSWORD": str(password),
         "HA_WEB_ADMIN_EMAIL": one.match("email", _EMAIL, "a mail address", "Write ed@example.org."),
     }
+
+
+def _changeable(entry: Entry) -> list[str]:
+    patterns = entry.words("changeable", _PATTERN, "a path inside a release", "Write plugins/*.")
+    if entry.boolean("dashboard_installs", False) and not patterns:
+        entry.problem("its kind cannot install from a dashboard.", "Remove dashboard_installs, or write kind: wordpress.")
+    return patterns
 
 
 def _urls(entry: Entry, key: str) -> list[str]:

@@ -15,8 +15,8 @@ from .._fields import Entry, quote
 
 KINDS = Path(__file__).parents[3] / "roles/application/kinds"
 # Each has further keys, for an application that sets the key named.
-SECTIONS = {"with_administrator": "administrator", "with_cache": "cache"}
-OWN_KEYS = ("uploads", "installer", "setting_format", "not_undone")
+SECTIONS = {"with_administrator": "administrator", "with_cache": "cache", "with_dashboard_installs": "dashboard_installs"}
+OWN_KEYS = ("uploads", "installer", "setting_format", "not_undone", "changeable")
 _FOLDERS = ("shared", "local", "writable", "shared_files")
 # An application adds to these. Any other key replaces the kind's.
 _ADDED = (
@@ -122,4 +122,17 @@ def _load(path: Path, _changed: int) -> dict[str, Any]:
         raise ValueError("it is not text in UTF-8") from None
     if not isinstance(loaded, dict):
         raise ValueError("it is not a mapping of keys")
+    for section in (loaded, *map(loaded.get, SECTIONS)):
+        if isinstance(section, dict) and isinstance(section.get("files"), dict):
+            section["files"] = {name: _content(path, one) for name, one in section["files"].items()}
     return loaded
+
+
+def _content(kind: Path, given: Any) -> Any:
+    """A kind may name a file beside it in the place of its text: {from: PATH}."""
+    if not isinstance(given, dict) or list(given) != ["from"]:
+        return given
+    try:
+        return (kind.parent / str(given["from"])).read_text(encoding="utf-8")
+    except (OSError, UnicodeError) as error:
+        raise ValueError(f"{given['from']}: {getattr(error, 'strerror', 'it is not text in UTF-8')}") from None

@@ -76,7 +76,7 @@ def plan(
     elif wanted == "same" and restored not in ("", made.release):
         made = _next(application, made, restored, [made.release, *made.before], "")
     elif wanted == "new" or not made.release:
-        name, archive, room = pack(application, folder)
+        name, archive, room, _notes = pack(application, folder)
         made = replace(made, archive=str(archive))
         if name != made.release:
             made = _next(application, made, name, [made.release, *made.before], "once")

@@ -14,16 +14,12 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import IO, NamedTuple
 
-from ...module_utils._application.model import MARK, PAGES, Application, ReleaseError, is_below
+from ...module_utils._application.model import LITTER, Application, ReleaseError, is_below
 from .._application.declaration import is_git
 from .._fields import masked
 from . import archives, git
 from .limits import BLOCK, Tally
 
-# What version control and desktops leave among the files.
-_LITTER = re.compile(
-    rf"\.(git|hg|svn|DS_Store|_.*)|__MACOSX|Thumbs\.db|desktop\.ini|{re.escape(MARK)}|{re.escape(PAGES)}"
-)
 _ENDING = re.compile(r"(\.(tar|tgz|tbz2|txz|gz|bz2|xz|zip|git))+$", re.IGNORECASE)
 # What a repository holds in the place of a file that Git LFS keeps.
 _LFS_POINTER = re.compile(
@@ -33,14 +29,26 @@ _LONGEST_POINTER = 1024
 
 
 class Packed(NamedTuple):
-    """``room`` is what it takes of a server's disk, in bytes."""
+    """``room`` is what it takes of a server's disk, in bytes; ``notes`` are for the operator.
+
+    It has no archive if it needs none: in check mode, or where the servers have kept a release of this name.
+    """
 
     name: str
-    archive: Path
+    archive: Path | None
     room: int
+    notes: tuple[str, ...] = ()
 
 
-def pack(application: Application, into: Path) -> Packed:
+class Target(NamedTuple):
+    """What a release is for: the servers' oldest PHP, the releases that they have, and whether this is check mode."""
+
+    php: str = ""
+    kept: frozenset[str] = frozenset()
+    check: bool = False
+
+
+def pack(application: Application, into: Path, target: Target = Target()) -> Packed:
     """Read all of the source, and write the archive into a folder. Raise ReleaseError if it is no release."""
     try:
         with TemporaryDirectory(dir=into) as work:
@@ -67,7 +75,7 @@ def _folder(application: Application, work: Path) -> Path:
         return path
     archives.unpack(path, work)
     # Folders around everything, as most archives have one.
-    while len(top := [one for one in work.iterdir() if not _LITTER.fullmatch(one.name)]) == 1 and _is_folder(top[0]):
+    while len(top := [one for one in work.iterdir() if not LITTER.fullmatch(one.name)]) == 1 and _is_folder(top[0]):
         if application.public and (work / application.public).is_dir() and not (top[0] / application.public).is_dir():
             break
         work = top[0]
@@ -83,7 +91,7 @@ def _below(folder: str, tally: Tally, found: list[os.DirEntry[str]]) -> list[os.
     here = []
     with os.scandir(folder) as listing:
         for one in listing:
-            if not _LITTER.fullmatch(one.name):
+            if not LITTER.fullmatch(one.name):
                 tally.add()
                 here.append(one)
     for one in sorted(here, key=lambda one: one.name):

@@ -227,3 +227,16 @@ with_administrator:
         delete_option("rewrite_rules");
     }
     define("HA_WEB_DONE", true);'
+
+with_dashboard_installs:
+  keep: 10
+  writable: [wp-content/upgrade]
+  changeable: [wp-content/plugins/*, wp-content/themes/*, wp-content/languages/*.*, wp-content/languages/*/*.*,
+               wp-admin, wp-includes, wp-*.php, index.php, xmlrpc.php, readme.html, license.txt]
+  settings: {DISALLOW_FILE_MODS: false}
+  files:
+    wp-content/mu-plugins/ha-web-installs.php: {from: wordpress/installs.php}
+    wp-content/mu-plugins/ha-web-installs/filesystem.php: {from: wordpress/installs/filesystem.php}
+    wp-content/mu-plugins/ha-web-installs/releases.php: {from: wordpress/installs/releases.php}
+    # WordPress reads it after an automatic update. With this time it keeps no visitor out.
+    .maintenance: <?php $upgrading = 1;
