@@ -17,6 +17,8 @@ FOLDER = "/var/lib/ha-web/track"
 STANDBY = f"{FOLDER}/director/standby"
 # Holds 1, and exists only while a web server lacks storage that it needs.
 STORAGE_UNHEALTHY = "/run/ha-web/storage-unhealthy"
+# Exists while a web server lacks a release that another has, or has not asked them yet.
+RELEASE_UNHEALTHY = "/run/ha-web/release-unhealthy"
 # By mount point, since when it has not answered, on the monotonic clock. It exists only while there is one.
 STORAGE_SILENT = "/run/ha-web/storage-silent"
 MUTE_FOLDER = "/var/lib/ha-web/vrrp"
