@@ -383,6 +383,10 @@ class TestWithoutOverride(Served):
         put(ROOT / "unhealthy", "")
         assert ask("return", "/health")[0] == 503
 
+    def test_server_that_has_missed_a_release_is_unhealthy(self, put: Put) -> None:
+        put(Path("/run/ha-web/release-unhealthy"), "")
+        assert ask("wiki", "/health")[0] == 503
+
     def test_health_does_not_wait_for_a_release(self) -> None:
         gate = Path("/run/ha-web-gates/wiki.gate")
         gate.parent.mkdir(exist_ok=True)

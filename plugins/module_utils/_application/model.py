@@ -7,8 +7,9 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
+from fnmatch import fnmatchcase
 from typing import Any
-from urllib.parse import urlsplit
+from urllib.parse import quote, unquote, urlsplit
 
 HOMES = "/srv/applications"
 GATES = "/run/ha-web-gates"
@@ -88,7 +89,12 @@ class Application:
     url: str = ""
     # Whether its site has certificates by ACME.
     acme: bool = False
+    # Whether its scripts may call OPcache's functions; None leaves it to the users of the pools.
+    opcache_api: bool | None = None
+    # With * a pattern; one that begins with it is for files that exist.
     private: list[str] = field(default_factory=list)
+    # Each has from, to, and the status of a redirect or 0.
+    rewrites: list[dict[str, Any]] = field(default_factory=list)
     published: list[str] = field(default_factory=list)
     htaccess: list[str] = field(default_factory=list)
     access: list[dict[str, Any]] = field(default_factory=list, repr=False)
@@ -187,7 +193,21 @@ class Application:
         """Tell whether a path of a release is in the document root, and not private."""
         url = f"/{path}"[len(f"/{self.public}".rstrip("/")) :]
         inside = not self.public or is_below(path, self.public)
-        return inside and not any(is_below(url, one) for one in self.private)
+        return inside and not any(
+            fnmatchcase(f"{url.lower()}/", f"{one.lower()}/*") if "*" in one else is_below(url, one)
+            for one in self.private
+        )
+
+    def rewritten(self, page: str) -> str:
+        """Return the path and query that Apache serves for a page; empty where it redirects."""
+        path, _mark, query = page.partition("?")
+        for rule in self.rewrites:
+            if found := re.search(rule["from"], unquote(path)):
+                first, *rest = re.split(r"\$(?=[1-9])", rule["to"])
+                target = first + "".join(quote(found[int(one[0])] or "") + one[1:] for one in rest)
+                joint = ("&" if "?" in target else "?") if query else ""
+                return "" if rule["status"] else target + joint + query
+        return page
 
     def state(self, release: str) -> str:
         return f"{self.folder(release)}.state"

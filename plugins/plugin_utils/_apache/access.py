@@ -35,9 +35,20 @@ def read(entry: Entry) -> list[dict[str, Any]]:
 
 def expression(path: str, front_controller: str) -> str:
     """Match a path in all spellings that an application may take for it: also /index.php/admin and /admin%2Fusers."""
-    slash = "(/|%2[fF])"
+    slash, front = "(/|%2[fF])", f"^({re.escape(front_controller)})?"
+    if "*" in path:
+        return front + pattern(path, f"{slash}+")
     names = "".join(f"{slash}+{re.escape(name)}" for name in path.split("/") if name)
-    return f"^({re.escape(front_controller)})?{names}({slash}|$)" if names else "^/"
+    return f"{front}{names}({slash}|$)" if names else "^/"
+
+
+def pattern(path: str, slash: str = "/") -> str:
+    """Match, where a path begins, one in which * is any text: in any case, and with all below it.
+
+    It never returns to an earlier *. On a long path PCRE would give up, which Apache takes for no match.
+    """
+    first, *middle, last = (re.escape(one).replace("/", slash) for one in re.split(r"\*+", path))
+    return f"(?is:{first}{''.join(f'(?>.*?{one})' for one in middle)}.*?{last}(?:{slash}|$))"
 
 
 def _users(rule: Entry) -> dict[str, str]:

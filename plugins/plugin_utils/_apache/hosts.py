@@ -56,11 +56,11 @@ _Pools = Mapping[str, Mapping[str, Any]] | None
 class VirtualHost:
     """One virtual host; php_socket is empty where it has no PHP.
 
-    Five fields are internal, and for the virtual hosts of applications. With root_scripts_only, no script runs that
+    The fields with defaults are internal, and for applications. With root_scripts_only, no script runs that
     somebody else owns. access_only has the folders, by URL, in which an .htaccess can only say who gets in.
     htaccess has those that the application names for that; nginx serves none of their files.
     With in_release, that holds for each folder below the document root too. cached has the folders whose
-    files nginx may cache, each with the folders above it.
+    files nginx may cache, each with the folders above it. private_files has the patterns of files that nobody gets.
     """
 
     name: str
@@ -87,6 +87,8 @@ class VirtualHost:
     htaccess: Sequence[str] = ()
     in_release: bool = False
     cached: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    private_files: Sequence[str] = ()
+    rewrites: Sequence[Mapping[str, Any]] = ()
 
     @property
     def endpoint(self) -> str:

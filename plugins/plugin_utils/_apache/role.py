@@ -20,7 +20,7 @@ from .._application import derived, uploads, users
 from .._fields import named, whole
 from .._inventory import plain
 from .._role import Role
-from . import access
+from . import access, rewrites
 from .hosts import (
     LOOPBACK,
     OWN_PORTS,
@@ -102,6 +102,7 @@ def _cached(role: Role, host: VirtualHost, application: Application) -> VirtualH
 def _guarded(host: VirtualHost, application: Application) -> VirtualHost:
     """Add an application's rules. Each ``adds`` to all that come before it, where a virtual host's replaces them."""
     spelt = partial(access.expression, front_controller=host.front_controller)
+    private = derived.private(application)
     rules = [
         # The other spellings of the virtual host's paths.
         *(
@@ -110,8 +111,14 @@ def _guarded(host: VirtualHost, application: Application) -> VirtualHost:
             if one["path"] != "/" and "users" not in one
         ),
         *({**one, "expression": spelt(one["path"])} for one in sorted(application.access, key=itemgetter("path"))),
-        *({"path": one, "allow": []} for one in derived.private(application)),
+        *({"path": one, "allow": []} for one in private if "*" not in one),
+        *({"path": one, "allow": [], "expression": spelt(one)} for one in private if "*" in one and one[0] == "/"),
     ]
+    host = replace(
+        host,
+        private_files=[access.pattern(one) for one in private if one[0] == "*"],
+        rewrites=[{**one, "to": rewrites.substitution(one)} for one in application.rewrites],
+    )
     host = replace(host, access=[*host.access, *({**one, "adds": True} for one in rules)])
     host = replace(host, published=[*host.published, *(url.rstrip("/") for url in application.published)])
     return with_htaccess(host, [url.rstrip("/") for url in application.htaccess])

@@ -11,7 +11,7 @@ from itertools import combinations
 from typing import Any
 
 from ...module_utils._application.model import GATES, HOMES, SHARED_FILES, Application, is_below
-from .._apache import access
+from .._apache import access, rewrites
 from .._apache.hosts import SERVER_NAME
 from .._fields import Entry, Problems, entries, is_acme, quote, quote_name
 from .._mariadb.accounts import usable
@@ -25,13 +25,14 @@ KEYS = (
     *("writable", "shared_files", "links", "each", "install", "administrator", "title", "url", "settings", "secrets"),
     *("private", "access", "htaccess", "extensions", "upload_size", "cache", "login_cookies", "uncached", "revalidate"),
     *("published", "vary_headers", "vary_cookies", "ignored_cookies", "ignored_parameters", "fast_uploads"),
-    *("user", "uid", "tasks", "workers", "build", "build_env", "dashboard_installs"),
+    *("user", "uid", "tasks", "workers", "build", "build_env", "dashboard_installs", "rewrites", "opcache_api"),
 )
 _INSIDE = re.compile(r"((?!\.{1,2}/)[A-Za-z0-9_.-]+/)+")
 _PATH = re.compile(r"/[A-Za-z0-9_./-]*")
 _PATTERN = re.compile(r"((?!\.{1,2}(/|$))[A-Za-z0-9_.*-]+(/|$))+")
 _PAGE = re.compile(r"/[!-~]*")
 _URL_PATH = re.compile(r"/|/?((?!\.{1,2}(/|$))[A-Za-z0-9_.~@+-]+(/|$))+")
+_PRIVATE = re.compile(r"/|/?((?!\.{1,2}(/|$))[A-Za-z0-9_.~@+*-]+(/|$))+")
 _URL = re.compile(r"(?ai)https?://([\w.-]+|\[[0-9a-f:]+\])(:[0-9]{1,5})?/?")
 _SIZE = re.compile(r"(?i)([1-9][0-9]{0,5}) ?([kmg])(i?b)?")
 _TIME = re.compile(r"[1-9][0-9]{0,5}[smhd]?")
@@ -119,13 +120,15 @@ def _application(name: str, entry: Entry) -> Application:
         not_undone=str(entry.get("not_undone", "")),
         url=entry.match("url", _URL, "the address of a site", "Write https://www.example.org.").lower().rstrip("/"),
         acme=_acme(entry),
-        private=_urls(entry, "private"),
+        private=_private(entry),
+        rewrites=rewrites.read(entry),
         published=_urls(entry, "published"),
         htaccess=_urls(entry, "htaccess"),
         access=access.read(entry),
         upload_size=_size(entry),
         usual_upload_size=_size(Entry(entry.problems, f"{entry.item}, kind", kind, kind)),
         revalidate=entry.integer("revalidate", (0, 86400), 0),
+        opcache_api=entry.boolean("opcache_api", True) if "opcache_api" in entry else None,
         cache=_cache(entry),
         login_cookies=entry.words("login_cookies", _COOKIE, "the name of a cookie", "Write session, or user_*."),
         vary_headers=entry.words("vary_headers", _HEADER, "the name of a header", "Write CF-IPCountry."),
@@ -202,13 +205,22 @@ def _administrator(entry: Entry, install: str) -> dict[str, str]:
 def _changeable(entry: Entry) -> list[str]:
     patterns = entry.words("changeable", _PATTERN, "a path inside a release", "Write plugins/*.")
     if entry.boolean("dashboard_installs", False) and not patterns:
-        entry.problem("its kind cannot install from a dashboard.", "Remove dashboard_installs, or write kind: wordpress.")
+        entry.problem(
+            "its kind cannot install from a dashboard.", "Remove dashboard_installs, or write kind: wordpress."
+        )
     return patterns
 
 
 def _urls(entry: Entry, key: str) -> list[str]:
     listed = entry.words(key, _URL_PATH, "the path of a URL", "Write /data, without wildcards.")
     return [f"/{one.strip('/')}" for one in listed]
+
+
+def _private(entry: Entry) -> list[str]:
+    listed = entry.words("private", _PRIVATE, "the path of a URL", "Write /data, or '*.yml': * is the only wildcard.")
+    if sum(len(one) for one in listed if "*" in one) > _LONGEST_LIST // 2:
+        entry.problem(f"the patterns of private have more than {_LONGEST_LIST // 2} characters.", "Write fewer.")
+    return [one.rstrip("/") if one.startswith("*") else f"/{one.strip('/')}" for one in listed]
 
 
 def _size(entry: Entry) -> str:

@@ -15,6 +15,7 @@ from typing import Any
 
 from ...module_utils._application.model import MARK, SHARED_FILES, Application, is_below
 from ...module_utils._users import WEB_USER
+from .._apache import access
 from .._fields import Problems, named
 from .._mariadb.accounts import derived_password
 from .._php.pools import SHARED_SESSIONS, SOCKET
@@ -212,10 +213,15 @@ def _bytes(size: Any) -> float:
 
 def _directives(one: Application) -> list[str]:
     real = f"%{{file:{one.current}/{MARK}}}"
-    held = "|".join(re.escape(path.rstrip("/")) for path in one.hold)
+    held = "|".join(access.expression(path, one.front_controller) for path in one.hold)
+    # By then a front controller or a rewrite has changed the path, and each rewrite renames the variable.
+    marked = " || ".join(f"-n reqenv('{'REDIRECT_' * rewrites}HA_WEB_HELD')" for rewrites in range(3))
     waiting = [
+        f'<LocationMatch "{held}">',
+        "    SetEnvIfExpr true HA_WEB_HELD",
+        "</LocationMatch>",
         "# To open this file makes a request wait while a release changes the database.",
-        f"ProxyFCGISetEnvIf \"%{{REQUEST_URI}} =~ m#^({held})(/|$)# && %{{REQUEST_URI}} != '/health'"
+        f"ProxyFCGISetEnvIf \"({marked}) && %{{REQUEST_URI}} != '/health'"
         f" && -e '{one.gate}' && -z file('{one.gate}')\" HA_WEB_GATE open",
     ]
     return [

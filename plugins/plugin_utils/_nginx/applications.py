@@ -1,11 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""What nginx does for the site of an application: its maintenance page and its .htaccess files."""
+"""What nginx does for the site of an application: its maintenance page, its rewrites and its .htaccess files."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from urllib.parse import unquote
+from zlib import crc32
 
 from ...module_utils._application.model import Application
 from .fields import block, text
@@ -26,6 +29,21 @@ class Served:
     application: Application
     guarded: list[str]
     uploads: list[Uploads] = field(default_factory=list)
+
+
+def variable(application: Application, what: str) -> str:
+    return f"${what}_{crc32(application.name.encode()):08x}"
+
+
+def rewritten(application: Application) -> Iterator[str]:
+    """Yield lines of the block http: the path that Apache will serve in place of this one, if any."""
+    entries = []
+    for rule in application.rewrites:
+        path = "/" if rule["status"] else rule["to"].partition("?")[0]
+        value = "".join(x if x[:1] == "$" else unquote(x).replace("$", "") for x in re.split(r"(\$[1-9])", path))
+        entries.append(f"{text('~(?s)' + rule['from'])} {text(value)};")
+    if entries:
+        yield from block(f"map $uri {variable(application, 'target')}", *entries)
 
 
 def maintenance(application: Application, added: list[str]) -> Iterator[str]:

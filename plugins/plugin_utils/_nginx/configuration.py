@@ -16,7 +16,7 @@ from typing import Any
 from ...module_utils._acme_paths import CERTIFICATES, file_name
 from ...module_utils._application.model import Application
 from ...module_utils._htaccess.dumps import DUMPS
-from ...module_utils._track_paths import share_away
+from ...module_utils._track_paths import RELEASE_UNHEALTHY, share_away
 from . import applications, headers, page_cache, uploads
 from .fields import text
 from .files import EVERYTHING, Left, left_to_apache, passes_to_apache
@@ -217,10 +217,12 @@ class Builder:
         found = []
         if site.health:
             lines = ["access_log off;", *_EXEMPT]
-            if self.declared.values["unhealthy_files"]:
+            values = self.declared.values
+            files = [*values["unhealthy_files"], *([RELEASE_UNHEALTHY] if values["applications"] else [])]
+            if files:
                 # The state of a moment ago is of no use.
                 lines.append("open_file_cache off;")
-            for file in self.declared.values["unhealthy_files"]:
+            for file in dict.fromkeys(files):
                 lines.append(f"if (-e {file}) {{ return 503; }}")
             name = self.declared.values["health_pool"]
             if name:
@@ -265,7 +267,7 @@ class Builder:
         yield from self._page_cache(site)
         for number, folder in enumerate(self._uploads(site)):
             yield from self._upload_locations(number, folder, site, limits)
-        if not site.routes:
+        if not self._chooses(site):
             for one, lines in by_apache:
                 yield _location(_quoted(one.expression.replace("~", "~ ", 1)), lines, _WHY[one.pool])
             yield _location("/", files)
@@ -287,6 +289,8 @@ class Builder:
             yield self._route(name, label, route, site)
         for number, (one, lines) in enumerate(by_apache):
             yield _location(f"@apache_{number}", lines, _WHY[one.pool])
+        if self._target(site):
+            yield _location("@rewritten", [*limits, *self._expires(), *self._pages(site)], "Apache rewrites it.")
         yield _location("@files", files)
         yield _location("@pool", passing)
 
@@ -299,7 +303,7 @@ class Builder:
     def _upload_locations(
         self, number: int, folder: uploads.Uploads, site: Site, limits: list[str]
     ) -> Iterator[dict[str, Any]]:
-        match = f"@uploads_{number}" if site.routes else f"~ {text(folder.expression[1:])}"
+        match = f"@uploads_{number}" if self._chooses(site) else f"~ {text(folder.expression[1:])}"
         common = [*limits, *self._expires(site.settings.expires)]
         if folder.brick:
             lines = [f"root {folder.brick};", "disable_symlinks on from=$document_root;", "open_file_cache off;"]
@@ -317,8 +321,9 @@ class Builder:
 
     def _page_cache(self, site: Site) -> Iterator[dict[str, Any]]:
         if application := self._cached(site):
-            # With allow_override, files come this way too.
-            common = self._expires() if Left(EVERYTHING, site.pool) in self._left(site) else []
+            # With allow_override or rewrites, files come this way too.
+            files = Left(EVERYTHING, site.pool) in self._left(site) or self._target(site)
+            common = self._expires() if files else []
             common += self._headers(site, cached=True)
             yield _location("@cached_page", [*page_cache.LOOKUP, *common])
             yield _location("@page", [*self._pass(site.pool, site.settings), *page_cache.fetch(application), *common])
@@ -397,6 +402,12 @@ class Builder:
         """Add the maps that choose among all locations of a site; return the variable of the first."""
         rest = f"${name}_rest"
         first = self._chain(name, routes, rest)
+        if target := self._target(site):
+            left = enumerate(self._left(site))
+            stored = [[text(one.expression), f"apache_{number}"] for number, one in left if one.pool == STORAGE]
+            self.maps.append(_map(target, rest, [['""', f"{rest}_as_is"], *stored], f"{rest}_from"))
+            self.maps.append(_map("$uri", f"{rest}_from", stored, "rewritten"))
+            rest += "_as_is"
         entries = [[text(one.expression), f"uploads_{number}"] for number, one in enumerate(self._uploads(site))]
         entries += [[text(one.expression), f"apache_{number}"] for number, one in enumerate(self._left(site))]
         entries += [[text(SCRIPT), "pool"], [text(f"~*{DUMPS}"), "pool"]]
@@ -419,6 +430,15 @@ class Builder:
 
     def _left(self, site: Site) -> list[Left]:
         return list(left_to_apache(self.declared, site))
+
+    def _target(self, site: Site) -> str:
+        """The variable with the path that a request is rewritten to; empty for a site without rewrites."""
+        served = self.declared.values["applications"].get(site.name)
+        return applications.variable(served.application, "target") if served and served.application.rewrites else ""
+
+    def _chooses(self, site: Site) -> bool:
+        """Whether maps choose its locations."""
+        return bool(site.routes or self._target(site))
 
     def _is_application(self, site: Site) -> bool:
         return site.name in self.declared.values["applications"] and passes_to_apache(self.declared, site)

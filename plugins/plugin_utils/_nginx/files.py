@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
+from .._apache.access import pattern
 from .._apache.hosts import shared
 from .model import Declaration, Site
 from .pools import APACHE, STORAGE
@@ -26,6 +27,8 @@ class Left:
 
     @property
     def expression(self) -> str:
+        if "*" in self.path:
+            return f"~^{pattern(self.path)}"
         return "~^/" if self.path == EVERYTHING else rf"~^{re.escape(self.path)}(/|\z)"
 
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from ...module_utils._acme_paths import NGINX_VARIABLES
 from . import headers, page_cache, uploads
-from .applications import htaccess_maps
+from .applications import htaccess_maps, rewritten
 from .fields import block
 from .model import Declaration
 
@@ -65,6 +65,8 @@ def general(declared: Declaration, zones: list[str]) -> Iterator[str]:
         yield from block("map $http_upgrade $connection_upgrade", "default upgrade;", '"" "";')
     if values["applications"]:
         yield from ("", *htaccess_maps())
+    for one in values["applications"].values():
+        yield from rewritten(one.application)
     cached = [one for one in values["applications"].values() if one.application.cache]
     if cached or any(one.cache for one in settings):
         yield from ("", *_cache(declared), *(page_cache.maps(cached) if cached else ()))

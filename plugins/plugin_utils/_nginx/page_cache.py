@@ -10,12 +10,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from zlib import crc32
 
 from ...module_utils._application.model import PAGES, UNCACHED_COOKIE, Application
 from .._apache.access import expression
 from . import headers, tracking
-from .applications import BELOW_HTACCESS, Served
+from .applications import BELOW_HTACCESS, Served, variable
 from .fields import block, settings, text
 from .model import Declaration
 
@@ -83,14 +82,14 @@ def report(raw: Sequence[str]) -> list[str]:
 def choose(declared: Declaration, application: Application, raw: Sequence[str]) -> list[str]:
     """Return lines of the location that gets all pages. Without logs the lock would learn of no answer."""
     varying = [headers.value(declared, name) for name in application.vary_headers]
-    page = f"$realpath_root $forwarded_proto $named_host $request_path?{_variable(application, 'query')}"
+    page = f"$realpath_root $forwarded_proto $named_host $request_path?{variable(application, 'query')}"
     key = headers.joined(page, *headers.url_claims(declared), *varying, *_varying(application), "$uri")
     unlogged = "off" in (settings(raw, "access_log") or settings(declared.values["raw"], "access_log"))
     return [
         "# Only for the key: this link leads elsewhere after each release or purge.",
         f"root {application.current}/{PAGES};",
         f"set $page_key {key};",
-        f"try_files /. @{'page' if unlogged else _variable(application, 'way')};",
+        f"try_files /. @{'page' if unlogged else variable(application, 'way')};",
     ]
 
 
@@ -101,14 +100,14 @@ def fetch(application: Application) -> list[str]:
         f"proxy_cache_valid 200 {application.cache};",
         "proxy_cache_valid 404 410 1s;",
         f"proxy_cache_bypass {' '.join(_personal(application))};",
-        f"proxy_no_cache {' '.join(_personal(application))} {_variable(application, 'cookies')} $no_public_page;",
+        f"proxy_no_cache {' '.join(_personal(application))} {variable(application, 'cookies')} $no_public_page;",
         "set $cache_ticket $upstream_http_x_cache_ticket;",
-        f"set $passed_cookies {_variable(application, 'passed')};",
+        f"set $passed_cookies {variable(application, 'passed')};",
         'set $campaign "";',
         *block(
-            f"if ({_variable(application, 'stripped')})",
+            f"if ({variable(application, 'stripped')})",
             "set $campaign ?$args;",
-            f"set $args {_variable(application, 'query')};",
+            f"set $args {variable(application, 'query')};",
         ),
         "# Scripts in the browser want to see them after a redirect too.",
         'proxy_redirect "~^(https?://[^?#]*)$" $1$campaign;',
@@ -117,19 +116,22 @@ def fetch(application: Application) -> list[str]:
 
 def _request_maps(served: Served) -> Iterator[str]:
     application = served.application
-    way, query = _variable(application, "way"), _variable(application, "query")
+    way, query = variable(application, "way"), variable(application, "query")
     paths = dict.fromkeys(expression(x, application.front_controller) for x in application.uncached + served.guarded)
     entries = [f"{text(f'~{path}')} 1;" for path in paths]
-    yield from block(f"map $uri {_variable(application, 'uncached')}", *entries, "default 0;")
-    reasons = "".join([*_personal(application), _variable(application, "cookies")])
+    otherwise = variable(application, "uncached_target") if application.rewrites else "0"
+    yield from block(f"map $uri {variable(application, 'uncached')}", *entries, f"default {otherwise};")
+    if application.rewrites:
+        yield from block(f"map {variable(application, 'target')} {otherwise}", *entries, "default 0;")
+    reasons = "".join([*_personal(application), variable(application, "cookies")])
     yield f'map $request_method:{reasons} {way} {{ "~^(GET|HEAD):0+$" cached_page; default page; }}'
     kept = "".join(_varying(application))
     yield from block(
-        f'map "{way}:{kept}" {_variable(application, "passed")}',
+        f'map "{way}:{kept}" {variable(application, "passed")}',
         '"~^cached_page:(; )?(?<kept_cookies>.*)" $kept_cookies;',
         "default $http_cookie;",
     )
-    yield rf'map "{way} $args {query}" {_variable(application, "stripped")} {{ "~^cached_page (?!(.*) \1$)" 1; }}'
+    yield rf'map "{way} $args {query}" {variable(application, "stripped")} {{ "~^cached_page (?!(.*) \1$)" 1; }}'
 
 
 def _cookie_maps(application: Application) -> Iterator[str]:
@@ -139,41 +141,37 @@ def _cookie_maps(application: Application) -> Iterator[str]:
     twice = [text(rf"~(?:^|;) *({'|'.join(names)})=.*; *\1=") + " 1;"] if names else []
     harmless = _any_of([*tracking.COOKIES, *application.ignored_cookies, *application.vary_cookies], "=;")
     unknown = text(f"~(^|;) *+({UNCACHED_COOKIE}=|(?!({harmless})=)[^;])")
-    yield from block(f"map $http_cookie {_variable(application, 'cookies')}", *twice, f"{unknown} 1;", "default 0;")
-    for variable, name in zip(_varying(application), names):
+    yield from block(f"map $http_cookie {variable(application, 'cookies')}", *twice, f"{unknown} 1;", "default 0;")
+    for kept, name in zip(_varying(application), names):
         entry = text(f"~(^|;) *(?<varying_cookie>{name}=[^;]*)")
-        yield f'map $http_cookie {variable} {{ {entry} "; $varying_cookie"; }}'
+        yield f'map $http_cookie {kept} {{ {entry} "; $varying_cookie"; }}'
     if application.login_cookies:
         login = text(f"~(^|;) *({_any_of([*application.login_cookies, UNCACHED_COOKIE], '=;')})=")
-        yield from block(f"map $http_cookie {_variable(application, 'login')}", f"{login} 1;", "default 0;")
+        yield from block(f"map $http_cookie {variable(application, 'login')}", f"{login} 1;", "default 0;")
 
 
 def _query_maps(application: Application) -> Iterator[str]:
     ignored = _any_of([*tracking.PARAMETERS, *application.ignored_parameters], "=&")
     run = text(f"~^(?<query_head>.*?)(&({ignored})(=[^&]*)?(?=&|$))+(?<query_tail>.*)")
     query = "&$args"
-    for step in (_variable(application, f"query{number}") for number in range(_STEPS)):
+    for step in (variable(application, f"query{number}") for number in range(_STEPS)):
         yield from block(f"map {query} {step}", f"{run} $query_head$query_tail;", f"default {query};")
         query = step
     yield from block(
-        f"map $request_path?{query} {_variable(application, 'query')}",
+        f"map $request_path?{query} {variable(application, 'query')}",
         text(rf"~^{_PLAIN_PATH}+\?&?(?<kept_query>.*)") + " $kept_query;",
         "default $args;",
     )
 
 
 def _personal(application: Application) -> list[str]:
-    login = _variable(application, "login" if application.login_cookies else "cookies")
-    return ["$http_authorization", _variable(application, "uncached"), BELOW_HTACCESS, login]
+    login = variable(application, "login" if application.login_cookies else "cookies")
+    return ["$http_authorization", variable(application, "uncached"), BELOW_HTACCESS, login]
 
 
 def _varying(application: Application) -> list[str]:
-    return [_variable(application, f"vary{number}") for number in range(len(application.vary_cookies))]
+    return [variable(application, f"vary{number}") for number in range(len(application.vary_cookies))]
 
 
 def _any_of(patterns: Iterable[str], ends: str) -> str:
     return "|".join(re.escape(one).replace(r"\*", f"[^{ends}]*") for one in dict.fromkeys(patterns))
-
-
-def _variable(application: Application, what: str) -> str:
-    return f"${what}_{crc32(application.name.encode()):08x}"

@@ -148,7 +148,8 @@ def _served(role: Role, apache: Role, one: Application) -> Served:
     for folder in uploads.fast(one, named(apache["virtual_hosts"], one.name), apache["allow_override"]):
         if (mount := mounts.get(folder.share)) and not any(is_below(folder.url, path) for path in paths):
             brick = local_copy(mount["path"]) if has_bricks and mount["replicated"] else ""
-            found.append(Uploads(folder, mount["path"], brick, [x for x in paths if is_below(x, folder.url)]))
+            inside = [path for path in paths if "*" in path or is_below(path, folder.url)]
+            found.append(Uploads(folder, mount["path"], brick, inside))
     return Served(one, guarded, found)
 
 

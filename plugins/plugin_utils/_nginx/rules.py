@@ -164,7 +164,9 @@ def applications_are_followed(declared: Declaration) -> Iterator[Problem]:
         application = served.application
         if application.cache and (site.settings.cache or not site.settings.buffering):
             yield Problem(site.item, "has cache or buffering: false, and its application has a cache.", "Remove one.")
-        if (application.access or application.private) and not passes_to_apache(declared, site):
+        if application.rewrites and not passes_to_apache(declared, site):
+            yield Problem(site.item, "its pool is not this host's Apache, which applies rewrites.", "Remove pool.")
+        elif (application.access or application.private) and not passes_to_apache(declared, site):
             message = "its pool is not this host's Apache, which protects the application's private paths and access."
             yield Problem(site.item, message, "Remove pool.")
 

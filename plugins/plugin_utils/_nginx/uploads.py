@@ -9,6 +9,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from ...module_utils._htaccess.dumps import DUMPS
+from .._apache.access import pattern
 from .._application.uploads import DEPTH, Folder
 from .fields import block
 
@@ -53,9 +54,8 @@ class Uploads:
 
     def _files(self, extensions: str) -> str:
         url, name = re.escape(self.folder.url), r"/[^/.\n][^/\n]*"
-        refused = "|".join(
-            [*(f"{re.escape(one)}(/|$)" for one in self.guarded), rf"(?i:.*(\.(php|phar|phtml)/|{DUMPS}))"]
-        )
+        guarded = (pattern(one) if "*" in one else f"{re.escape(one)}(/|$)" for one in self.guarded)
+        refused = "|".join([*guarded, rf"(?i:.*(\.(php|phar|phtml)/|{DUMPS}))"])
         return rf"^(?={url}/)(?!{refused}){url}(?<upload>({name}){{1,{DEPTH + 1}}}\.(?i:{extensions}))\z"
 
 

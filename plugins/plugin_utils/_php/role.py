@@ -53,6 +53,7 @@ def configure(
     packages = _packages(values["extensions"], version, store)
     problems += unknown_packages(packages, available, version)
     problems += users.conflicts(role["pools"], role.variable("apache_virtual_hosts"), role.applications)
+    trusted = len({pool.user for pool in pools}) == 1 and not _has_admin_path(role)
     return {
         "errors": _errors(filter(role.defines, OBSOLETE), problems),
         # msmtp is in every Debian.
@@ -63,7 +64,7 @@ def configure(
         "session_folder": DATABASE_SESSIONS,
         "session_scripts": list(database_sessions.scripts(role, values, in_database)),
         "own_users": sorted({one.user for one in _with_former_users(role) if one.uid}),
-        "releases": {one.folder("").rstrip("/"): _release_settings(one) for one in role.applications},
+        "releases": {one.folder("").rstrip("/"): _release_settings(one, trusted) for one in role.applications},
         "uses_database": _uses_database(role),
         "slow_logs_on_glusterfs": [
             pool.name for pool in pools if values["mounts_glusterfs"] and "slowlog" in pool.directives
@@ -154,10 +155,19 @@ def _with_former_users(role: Role) -> list[Application]:
     return [*role.applications, *(replace(declared[x["application"]], user=x["user"], uid=x["uid"]) for x in former)]
 
 
-def _release_settings(application: Application) -> dict[str, Any]:
-    """Apache has resolved the link to the release, so PHP need not."""
+def _has_admin_path(role: Role) -> bool:
+    settings = role.variable("eaccelerator_settings")
+    return isinstance(settings, dict) and bool(settings.get("allowed_admin_path"))
+
+
+def _release_settings(application: Application, trusted: bool) -> dict[str, Any]:
+    """Apache has resolved the link to the release, so PHP need not.
+
+    OPcache's functions reach the scripts of all pools. That is ``trusted`` where these have one user anyway.
+    """
+    allowed = trusted if application.opcache_api is None else application.opcache_api
     trusting = {"opcache.revalidate_freq": application.revalidate} if application.revalidate else {}
-    return {"opcache.revalidate_path": "Off", **trusting}
+    return {"opcache.revalidate_path": "Off", **trusting, **({"opcache.restrict_api": '""'} if allowed else {})}
 
 
 def _uses_database(role: Role) -> bool:

@@ -163,6 +163,52 @@ TRAFFIC = {
         {"name": "routed", "routes": [{"path": "/old", "redirect": "/new"}], "raw": ["access_log /dev/null;"]},
     ],
 }
+REWRITES = [
+    {"from": r"^/([\w-]+)/admin$", "redirect": "/$1/admin/", "status": 301},
+    {"from": r"^/(?!up/)[\w-]+/((admin|up|lib|guarded)/.*|[\w-]+\.php)$", "to": "/$1"},
+    {"from": r"(?i)^/item/([^/]+)$", "to": "/item.php?id=$1&by=a%20rule"},
+    {"from": r"^/up/paid/(.+)", "to": "/item.php?id=$1"},
+    {"from": r"^/old/(.*)", "redirect": "https://new.test/$1#top"},
+    {"from": r"^/page/(.*)", "to": "/$1"},
+    {"from": r"^/(health|loop|replaced\.css)$", "to": "/loop"},
+]
+NETWORK = {
+    "front_controller": "/index.php",
+    "shared": ["up"],
+    "rewrites": REWRITES,
+    "private": [
+        "/lib/secret",
+        "/closed",
+        "*.yml",
+        "*.blade.php",
+        "*/node_modules",
+        "/api/*/internal/*/x",
+        "/up/*-id.png",
+    ],
+    "access": [
+        {"path": path, "allow": ["127.0.0.2"]} for path in ("/admin/friends.php", "/friends", "/lib/friends.css")
+    ],
+    "hold": ["/admin", "/held"],
+    "cache": True,
+    "uncached": ["/cart.php", "/basket"],
+}
+# What real sites need. The share has a brick.
+SITES = {
+    "ha_web_topology": {
+        "nodes": {
+            "web1": {
+                "listeners": [],
+                "mounts": [{"name": "net-up", "path": "/srv/sites", "replicated": True}],
+            }
+        },
+        "replicated_storage": {"hosts": {"web1": "192.0.2.1"}},
+    },
+    "ha_web_applications": [
+        application("net", **NETWORK),
+        application("plain", front_controller="/index.php", private=NETWORK["private"], opcache_api=False),
+    ],
+}
+SITES_OVERRIDING = {**SITES, "apache_allow_override": "All"}
 VERIFYING = {"name": "api", "server_names": ["api.test"], "tls": TLS, "raw": ["ssl_verify_client on;"]}
 
 
@@ -174,6 +220,8 @@ def made() -> dict[str, dict[str, str]]:
         "proxied": PROXIED,
         "traffic": TRAFFIC,
         "users": USERS,
+        "sites": SITES,
+        "sites-overriding": SITES_OVERRIDING,
         "verifying": {"ha_web_topology": checked_over_tls("api.test"), "nginx_sites": [VERIFYING]},
     }
     command, asked = [sys.executable, "-m", "unit.support.web_server_files"], json.dumps(list(inventories.values()))
@@ -184,9 +232,13 @@ def made() -> dict[str, dict[str, str]]:
 @pytest.mark.parametrize(
     ("inventory", "name"),
     [
-        *product(["exposure", "overriding", "proxied", "traffic"], ["apache2.conf", "nginx.conf"]),
+        *product(
+            ["exposure", "overriding", "proxied", "traffic", "sites", "sites-overriding"],
+            ["apache2.conf", "nginx.conf"],
+        ),
         *product(["exposure", "overriding"], ["search.json"]),
         *product(["traffic"], ["programs.json", "php-fpm.conf"]),
+        ("sites", "settings.ini"),
         *product(["users"], ["apache2.conf", "nginx.conf", "php-fpm.conf"]),
     ],
 )

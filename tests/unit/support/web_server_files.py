@@ -39,10 +39,12 @@ def files(variables: dict[str, Any]) -> dict[str, str]:
     if made["errors"]:
         return {"errors": made["errors"]}
     templates = {name: (REPO / f"roles/apache/templates/{name}.j2") for name in ("apache2.conf", "search.json")}
+    php = _templar("php", {**variables, "php_version": "8.2", "ha_web_topology": {}})
     return {
-        "php-fpm.conf": _templar("php", {**variables, "php_version": "8.2", "ha_web_topology": {}}).template(
-            trust_as_template((REPO / "roles/php/templates/php-fpm.conf.j2").read_text())
-        ),
+        **{
+            name: php.template(trust_as_template((REPO / f"roles/php/templates/{name}.j2").read_text()))
+            for name in ("php-fpm.conf", "settings.ini")
+        },
         "programs.json": json.dumps({name: made[name] for name in ("queue", "cache_lock")}, indent=2) + "\n",
         "nginx.conf": "\n".join(made["lines"]) + "\n",
         **{
