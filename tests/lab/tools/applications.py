@@ -35,7 +35,7 @@ vendor() {
 # Each makes the folder app, without what ties it to Debian's paths.
 _RECIPES = {
     "wordpress": """
-        unpack wordpress php-getid3 "$@"
+        unpack wordpress php-getid3 libjs-underscore libjs-lodash "$@"
         rm root/usr/share/wordpress/wp-config.php
         ln --symbolic root/usr/share/wordpress app
     """,
