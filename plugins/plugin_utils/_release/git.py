@@ -12,7 +12,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from tempfile import TemporaryFile
-from typing import IO
+from typing import IO, NamedTuple
 from urllib.parse import unquote
 
 from ...module_utils._application.disk import remove
@@ -37,13 +37,21 @@ _SETTINGS = (
 _WATCH_S = 0.2
 
 
+class Checkout(NamedTuple):
+    """``ignored`` are the paths in the folder that have export-ignore."""
+
+    folder: Path
+    commit: str
+    ignored: frozenset[Path]
+
+
 def without_login(address: str) -> str:
     found = _WITH_LOGIN.fullmatch(address)
     return f"{found['scheme']}{found['host']}{found['path'] or ''}" if found else address
 
 
-def check_out(address: str, ref: str, work: Path) -> None:
-    """Raise ReleaseError unless the folder holds the files of ref."""
+def check_out(address: str, ref: str, work: Path, whole: bool = False) -> Checkout:
+    """Raise ReleaseError unless the folder holds the files of ref; if ``whole``, also those with export-ignore."""
     if TWO_SERVERS.fullmatch(address):
         raise ReleaseError(" ".join(TWO_SERVERS_PROBLEM))
     address, environment = _login(address)
@@ -53,7 +61,8 @@ def check_out(address: str, ref: str, work: Path) -> None:
     # The sending side of a repository on the controller gets none of our settings.
     sender = [f"--upload-pack=git -c core.bigFileThreshold={_LARGE} upload-pack"] if address.startswith("/") else []
     git.run(work, "fetch", "--quiet", "--depth=1", *sender, "origin", ref)
-    git.export(work, "FETCH_HEAD")
+    ignored = frozenset(git.export(work, "FETCH_HEAD", whole))
+    return Checkout(work, git.run(work, "rev-parse", "HEAD").decode().strip(), ignored)
 
 
 def _login(address: str) -> tuple[str, dict[str, str]]:
@@ -84,7 +93,7 @@ class _Git:
     def __init__(self, work: Path, ref: str, environment: Mapping[str, str]) -> None:
         self._work, self._ref, self._environment = work, ref, environment
 
-    def export(self, folder: Path, commit: str) -> None:
+    def export(self, folder: Path, commit: str, whole: bool) -> list[Path]:
         """Check out, but only what has been counted: a small repository can hold very many very large files."""
         paths, submodules, tally = [], {}, Tally(self._work)
         with self._started(folder, "ls-tree", "-r", "-t", "-l", "-z", commit, stdout=subprocess.PIPE) as process:
@@ -101,11 +110,12 @@ class _Git:
         ignored = [folder / os.fsdecode(path) for path, value in zip(said[::3], said[2::3]) if value == b"set"]
         if submodules:
             self._clone_submodules(folder)
-        for path in ignored:
+        for path in () if whole else ignored:
             remove(path)
         for path, wanted in submodules.items():
             if (path / ".git").exists():
-                self.export(path, wanted)
+                ignored += self.export(path, wanted, whole)
+        return ignored
 
     def _clone_submodules(self, folder: Path) -> None:
         """Without their files."""

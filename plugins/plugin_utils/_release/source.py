@@ -17,7 +17,8 @@ from typing import IO, NamedTuple
 from ...module_utils._application.model import LITTER, Application, ReleaseError, is_below
 from .._application.declaration import is_git
 from .._fields import masked
-from . import archives, git
+from . import archives, build, git, inspection
+from .files import Files
 from .limits import BLOCK, Tally
 
 _ENDING = re.compile(r"(\.(tar|tgz|tbz2|txz|gz|bz2|xz|zip|git))+$", re.IGNORECASE)
@@ -48,11 +49,16 @@ class Target(NamedTuple):
     check: bool = False
 
 
-def pack(application: Application, into: Path, target: Target = Target()) -> Packed:
+_ANY = Target()
+
+
+def pack(application: Application, into: Path, target: Target = _ANY) -> Packed:
     """Read all of the source, and write the archive into a folder. Raise ReleaseError if it is no release."""
     try:
         with TemporaryDirectory(dir=into) as work:
-            return _pack(application, _folder(application, Path(work)).resolve(), into)
+            if application.build:
+                return _built(application, Path(work).resolve(), into, target)
+            return _pack(application, _folder(application, Path(work)).resolve(), into, target)
     except ReleaseError as error:
         raise _source_error(application, str(error)) from None
     except (*archives.DAMAGED, OSError) as error:
@@ -64,11 +70,30 @@ def _source_error(application: Application, words: str) -> ReleaseError:
     return ReleaseError(f"source {masked(application.source)} {masked(words)}")
 
 
+def _built(application: Application, room: Path, into: Path, target: Target) -> Packed:
+    (room / "work").mkdir()
+    checkout = _check_out(application, room / "work")
+    name = _name(application, build.identity(application, checkout.commit, target.php))
+    if name in target.kept:
+        return Packed(name, None, 0)
+    sandbox = build.prepare(application, checkout, room, target.php)
+    if target.check:
+        return Packed(name, None, 0, (f"commit {checkout.commit[:8]} would be built. Check mode does not try that.",))
+    notes = build.run(application, checkout, sandbox)
+    packed = _pack(application, checkout.folder, into, target)
+    return packed._replace(name=name, notes=(*notes, *packed.notes))
+
+
+def _check_out(application: Application, work: Path) -> git.Checkout:
+    path = Path(application.source).expanduser()
+    address = str(path.resolve()) if path.exists() else application.source
+    return git.check_out(address, application.ref or "HEAD", work, whole=bool(application.build))
+
+
 def _folder(application: Application, work: Path) -> Path:
     path = Path(application.source).expanduser()
     if is_git(application):
-        git.check_out(str(path.resolve()) if path.exists() else application.source, application.ref or "HEAD", work)
-        return work
+        return _check_out(application, work).folder
     if not path.exists():
         raise ReleaseError(f"does not exist{'' if path.is_absolute() else f', relative to {Path.cwd()}'}. Correct it.")
     if path.is_dir():
@@ -150,7 +175,7 @@ class _Tapped(NamedTuple):
         return piece
 
 
-def _pack(application: Application, top: Path, into: Path) -> Packed:
+def _pack(application: Application, top: Path, into: Path, target: Target) -> Packed:
     entries = list(_entries(application, top, Tally(into)))
     if not any(one.isfile() for one in entries):
         raise ReleaseError("has no files. Name the application's folder, or an archive of it.")
@@ -158,6 +183,8 @@ def _pack(application: Application, top: Path, into: Path) -> Packed:
     if not (top / needed).exists() and needed not in application.files:
         seen = ", ".join([one.name for one in entries if "/" not in one.name][:8])
         raise ReleaseError(f"has no {needed}; at its top are: {seen}. Set public to the folder that visitors see.")
+    files = Files(application, top, entries)
+    notes = inspection.notes(files, target.php, first=not target.kept, check=target.check)
     digest, file = hashlib.sha256(), into / "release.tar.gz"
     with tarfile.open(file, "w:gz", compresslevel=3) as archive:
         for one in entries:
@@ -167,7 +194,11 @@ def _pack(application: Application, top: Path, into: Path) -> Packed:
                     archive.addfile(one, _Tapped(content, digest.update))
             else:
                 archive.addfile(one)
+    room = sum(one.size + BLOCK for one in entries) + 2 * file.stat().st_size
+    return Packed(_name(application, digest.hexdigest()), file, room, notes)
+
+
+def _name(application: Application, digest: str) -> str:
     label = application.ref or _ENDING.sub("", Path(git.without_login(application.source)).name)
     label = re.sub(r"[^A-Za-z0-9_.]+", "-", label)[:32].strip("-.") or application.name
-    room = sum(one.size + BLOCK for one in entries) + 2 * file.stat().st_size
-    return Packed(f"{label}-{digest.hexdigest()[:8]}", file, room)
+    return f"{label}-{digest[:8]}"
