@@ -34,6 +34,12 @@ deploy:
       description: Return to the release before, as C(rollback) does.
       type: bool
       default: false
+    dashboard_changes:
+      description: >-
+        What becomes of L(changes from the dashboard, dashboard.md#deploy). C(keep) stops where the source has changed
+        the same plugin; there C(prefer_source) and C(prefer_dashboard) decide. C(discard) releases the source alone.
+      choices: [keep, prefer_source, prefer_dashboard, discard]
+      default: keep
     return_timeout:
       description: Seconds to wait for a server that is lost on the way.
       type: int
@@ -66,6 +72,14 @@ rollback:
     host: *together
     undo: rollback always goes back. Leave it out.
     database: &data To restore data, run lvs.ha_web.backup_restore -e restore_database=NAME.
+
+releases:
+  description: Lists the releases that the servers have kept. See L(Dashboard, dashboard.md#fetching-the-changes).
+  options:
+    application: *applications
+    fetch_into:
+      description: A folder of the controller, such as the source. It gets the live release's changes from the dashboard.
+      mistaken: [into, fetch, dest, destination, folder]
 
 maintenance:
   description: Has all web servers answer with a page and status 503. See L(Maintenance, applications.md#maintenance).

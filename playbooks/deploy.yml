@@ -10,3 +10,4 @@
   ansible.builtin.import_playbook: plays/release.yml
   vars:
     deploy_back: "{{ lookup('lvs.ha_web.argument', 'back') }}"
+    __application_dashboard_changes: "{{ lookup('lvs.ha_web.argument', 'dashboard_changes') }}"

@@ -48,6 +48,5 @@
       ansible.builtin.debug:
         msg: >-
           {{ __chosen | join(', ') }}: maintenance is {{ maintenance_on | ternary('on', 'off') }}.
-          {{- __missing and ' NOT DONE: ' ~ __missing ~ '. It stays out of the pool. When it is back, run
-          lvs.ha_web.site --tags application.' }}
+          {{- __missing and ' NOT DONE: ' ~ __missing ~ '. ' ~ __when_back }}
       run_once: true

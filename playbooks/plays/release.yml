@@ -68,8 +68,7 @@
     - name: List the servers that missed the release
       ansible.builtin.debug:
         msg: >-
-          NOT DONE: {{ __missing }}. A server that missed a release stays out of the pool. When it is back, run
-          lvs.ha_web.site --tags application.
+          NOT DONE: {{ __missing }}. {{ __when_back }}
       run_once: true
       when: __missing | length > 0 and 'ha_web_returned' not in groups
 

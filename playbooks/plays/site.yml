@@ -67,6 +67,9 @@
 - name: Remove what is no longer declared
   ansible.builtin.import_playbook: close.yml
   vars: *prepared
+- name: Deploy the release service
+  ansible.builtin.import_playbook: release_service.yml
+  vars: *prepared
 - name: Finish the changes of storage
   ansible.builtin.import_playbook: storage/close.yml
   vars: *prepared

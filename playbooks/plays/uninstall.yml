@@ -47,11 +47,11 @@
         tasks_from: uninstall
       when: ha_web_topology.groups.database + ha_web_topology.groups.replicated_storage != []
 
-    - name: Remove scheduled tasks, workers and backups
+    - name: Remove scheduled tasks, workers, backups and the release service
       ansible.builtin.include_role:
         name: lvs.ha_web.{{ item }}
         tasks_from: uninstall
-      loop: [scheduler, backup]
+      loop: [scheduler, backup, releases]
       when: inventory_hostname in ha_web_topology.groups.web + ha_web_topology.groups.retired
 
     - name: Remove the floating address' service and credentials

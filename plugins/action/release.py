@@ -5,13 +5,17 @@
 
 from __future__ import annotations
 
+import json
 import time
+from pathlib import Path
 from typing import Any
 
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.action import ActionBase
 
+from ..module_utils._application.model import Application, ReleaseError
 from ..plugin_utils._ansible_private import remote_shell
+from ..plugin_utils._release import dashboard
 
 
 class ActionModule(ActionBase):
@@ -25,7 +29,7 @@ class ActionModule(ActionBase):
             result = self._step(given, task_vars)
         except AnsibleConnectionFailure:
             raise
-        except AnsibleError as error:
+        except (AnsibleError, ReleaseError) as error:
             # As a result, so that the other servers hear of it.
             result = {"failed": True, "msg": str(error)}
         finally:
@@ -43,4 +47,8 @@ class ActionModule(ActionBase):
         result: dict[str, Any] = self._execute_module("lvs.ha_web.release", given, task_vars=task_vars)
         if here and fetches and not result.get("failed"):
             self._connection.fetch_file(given["archive"], here)
+            if given.get("into"):
+                application = Application(**json.loads(given["applications"])[given["plan"]["name"]])
+                words = dashboard.export(application, Path(here), Path(given["into"]))
+                return {"changed": bool(words), "words": words}
         return result

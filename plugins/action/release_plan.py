@@ -23,7 +23,9 @@ from ..plugin_utils._release.plan import (
     Seen,
     agreed,
     findings,
+    listed,
     plan,
+    refuse_minority,
     refuse_second_installation,
     with_former_maintenance,
 )
@@ -46,14 +48,21 @@ class ActionModule(ActionBase):
         if given["wanted"] == "audit":
             found = (findings(one.name, seen[one.name], host) for one in applications for host in given["hosts"])
             return {"changed": False, "plans": [], "said": {"problems": list(chain.from_iterable(found))}}
+        if given["wanted"] == "list":
+            return {"changed": False, "plans": [asdict(listed(x, seen[x.name], _folder())) for x in applications]}
         try:
-            return {"changed": False, "plans": list(_plans(applications, seen, given))}
+            return {"changed": False, "plans": list(_plans(applications, seen, given, self._task.check_mode))}
         except ReleaseError as error:
             return {"failed": True, "msg": f"{error} Nothing was changed."}
 
 
+def _folder() -> Path:
+    """Ansible removes it when it ends."""
+    return Path(mkdtemp(dir=constants.DEFAULT_LOCAL_TMP))
+
+
 def _plans(
-    applications: Sequence[Application], seen: Mapping[str, Seen], given: Mapping[str, Any]
+    applications: Sequence[Application], seen: Mapping[str, Seen], given: Mapping[str, Any], check: bool
 ) -> Iterator[dict[str, Any]]:
     wanted, copy = given["wanted"], given.get("copy")
     rename = possible_rename([one.name for one in applications], seen)
@@ -61,12 +70,13 @@ def _plans(
     moving = {} if copy is False else moves(applications, said, rename)
     former = former_names(applications, seen, rename)
     for one in applications:
-        # Ansible removes it when it ends.
-        folder = Path(mkdtemp(dir=constants.DEFAULT_LOCAL_TMP))
         try:
             its = agreed(moving.get(one.name, []), wanted, copy, given.get("absent", []))
             refuse_second_installation(one, seen[one.name], given.get("absent", []))
-            made = plan(one, wanted, seen[one.name], given["hosts"], folder, moves=its, named=given.get("release", ""))
+            if wanted != "same":
+                refuse_minority(one, seen[one.name], given.get("absent", []))
+            how = {"named": given.get("release", ""), "policy": given.get("dashboard_changes", "keep"), "check": check}
+            made = plan(one, wanted, seen[one.name], given["hosts"], _folder(), moves=its, **how)
             made = with_former_maintenance(made, seen, rename, given["hosts"])
             yield asdict(with_secret(made, one, seen, former.get(one.name, [])))
         except ReleaseError as error:

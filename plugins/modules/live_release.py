@@ -52,6 +52,7 @@ applications:
   returned: success
   type: list
   elements: dict
+followers: {description: The servers that catch up by themselves., returned: success, type: list, elements: str}
 """
 
 import json
@@ -61,10 +62,16 @@ from dataclasses import replace
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lvs.ha_web.plugins.module_utils._application import maintenance, page_cache, php, secret
+from ansible_collections.lvs.ha_web.plugins.module_utils._application import (
+    declared,
+    maintenance,
+    page_cache,
+    php,
+    secret,
+)
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.commands import Commands
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.folders import Folders
-from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, ReleaseError
+from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import HOMES, Application, ReleaseError
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.node import Node
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.visit import attempts
 
@@ -77,7 +84,7 @@ def verify(application: Application, release: str) -> dict[str, Any]:
         return {"state": "in maintenance" if release else "not deployed", "errors": []}
     errors: list[str] = []
     for _attempt in attempts():
-        statuses = {page: php.status(application, release, page) for page in application.warm}
+        statuses = {page: php.page(application, release, page)[0] for page in application.warm}
         errors = [f"answers {page} with status {status}" for page, status in statuses.items() if status >= 500]
         if not errors:
             break
@@ -131,7 +138,8 @@ def main() -> None:
             {"name": name, **operate(Application(**one), module.params, module.check_mode)}
             for name, one in json.loads(module.params["applications"]).items()
         ]
-        module.exit_json(changed=any(one.get("changed") for one in results), applications=results)
+        changed = any(one.get("changed") for one in results)
+        module.exit_json(changed=changed, applications=results, followers=declared.followers(HOMES))
     except (ReleaseError, OSError) as error:
         module.fail_json(msg=str(error))
     finally:

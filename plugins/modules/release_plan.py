@@ -22,9 +22,10 @@ options:
   wanted:
     description: The release that was deployed last, that of the source, the one before, or only what differs.
     type: str
-    choices: [same, new, former, audit]
+    choices: [same, new, former, list, audit]
     required: true
   release: {description: With V(former) a kept release in place of the one before., type: str, default: ''}
+  dashboard_changes: {description: As the argument of C(deploy)., type: str, default: keep}
   copy: {description: Whether to copy the files of a folder that moves. Without it a move is refused., type: bool}
   absent: {description: Web servers outside the run; they prevent moves., type: list, elements: str, default: []}
 extends_documentation_fragment:

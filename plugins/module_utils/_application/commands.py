@@ -22,9 +22,10 @@ _BUSY = "a command of an earlier run is still running. Try again when it has end
 class Commands:
     """Each method may raise ReleaseError or OSError."""
 
-    def __init__(self, application: Application) -> None:
+    def __init__(self, application: Application, controlled: bool = True) -> None:
+        """Those of the controller have a lock of their own."""
         self._application = application
-        self._lock = Path(f"{application.gate}.lock")
+        self._lock = Path(f"{application.gate}.{'lock' if controlled else 'service-lock'}")
 
     def refuse_busy(self) -> None:
         """Stop at a command that has outlived its run."""

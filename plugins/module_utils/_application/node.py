@@ -11,6 +11,7 @@ releases/NAME.state/        its writable folders, what the command each has seen
 local/                      what releases share on this server
 moves.json                  folders whose files are being copied to another place
 user.json                   the user that it serves with, and those whose files are being handed over
+declared.json               what the inventory has last said of it
 secret                      what its secrets are derived from
 installed                   the command install has succeeded here
 maintenance.html, .serial   the page that visitors get in its place, and when that was last switched
@@ -33,7 +34,7 @@ from pathlib import Path
 from typing import Any
 
 from .._atomic_write import flush, replace
-from . import account, gate, live, maintenance, page_cache, php, secret
+from . import account, changes, declared, gate, live, maintenance, page_cache, php, secret, store, turn
 from .commands import Commands
 from .disk import remove, run
 from .folders import Folders
@@ -43,6 +44,10 @@ from .overlay import Overlay
 Plan = Mapping[str, Any]
 _LATE_S = 30
 _OTHER_RUN = "another run is deploying this application. Let it finish, and try again in a minute."
+_REQUESTED = (
+    "That request has run its code: what a plugin or an upgrade has changed in the database is not undone. Fix the "
+    "release. If the page cannot work before the database is upgraded, name others in warm."
+)
 _EACH = "the result of each"
 _HOME = "the access to its releases"
 # The form of our names in the folder releases. A date fits it too: only the mark proves that a release is ours.
@@ -52,20 +57,22 @@ _OURS = re.compile(r"[\w.-]+-[0-9a-f]{8}(\.json|\.overlay\.json|\.tar\.gz|\.stat
 class Node:
     """The steps of a release, in their order. Each may raise ReleaseError or OSError."""
 
-    def __init__(self, application: Application) -> None:
+    def __init__(self, application: Application, controlled: bool = True) -> None:
+        """Unless ``controlled``, a task or a command may be what asks for the release: none is waited for."""
         self.folders = Folders(application)
+        self._declared, self._controlled = application, controlled
         self._application = secret.filled(application)
         self._home = Path(application.home)
         self._claim = self._home / "claim"
         self._next = self._home / "next"
         self._retired = self._home / "retired"
-        self._part = self._home / "releases/.part"
+        self._part = store.part(application)
         self._installed = self._home / "installed"
         self._restored = self._home / "restored"
 
     @property
     def _commands(self) -> Commands:
-        return Commands(self._application)
+        return Commands(self._application, self._controlled)
 
     def look(self) -> dict[str, Any]:
         """``refusal`` stands against any change, ``conflict`` against keeping the release that serves."""
@@ -74,7 +81,10 @@ class Node:
         seen = {
             "release": release,
             **self._record(release),
-            "has": [name for name in self._releases() if os.path.exists(self._application.archive(name))],
+            "has": self.kept(),
+            "changes": {name: changes.read(self._application.folder(name)).plain() for name in self._releases()},
+            "dates": {name: self._record(name)["serial"] for name in self._releases()},
+            "php": php.version(),
             "free": shutil.disk_usage(disk).free,
             "installed": self._installed.exists(),
             "restored": self._restored.read_text(encoding="utf-8") if self._restored.exists() else "",
@@ -109,17 +119,28 @@ class Node:
         """Take a release from a backup. site makes it live without install and once: its data is restored with it."""
         self._refuse_others()
         self._part.parent.mkdir(parents=True, exist_ok=True)
-        self._unpack(release, archive)
+        store.unpack(self._application, release, archive)
         replace(str(self._installed), "")
         replace(str(self._restored), release)
 
+    def claim(self, plan: Plan) -> None:
+        replace(str(self._claim), plan["run"])
+
+    def claimant(self) -> str:
+        """Return the run that has begun last."""
+        return self._claim.read_text(encoding="utf-8") if self._claim.exists() else ""
+
     def prepare(self, plan: Plan, archive: str, leads: bool, new_secret: str = "") -> None:
-        """Unpack and warm a release beside the one that serves, or bring that one up to date.
+        """Unpack a release beside the one that serves, or bring that one up to date.
 
         The server that ``leads`` fills shared folders that are new, and will run the command.
         """
         application, release = self._application, plan["release"]
         self._refuse_others()
+        if release == plan["former"] and self._record(self.serving())["serial"] > plan["serial"]:
+            # The dashboard has made a release since the plan.
+            plan = {**plan, "release": self.serving(), "former": self.serving()}
+            release, archive = plan["release"], ""
         if gate.is_kept(application.gate):
             raise ReleaseError(_OTHER_RUN)
         for path, mount in application.mounts.items():
@@ -129,7 +150,9 @@ class Node:
             self.folders.require(application.mounts.values())
         self._part.parent.mkdir(parents=True, exist_ok=True)
         gate.reopen(application.gate)
-        replace(str(self._claim), plan["run"])
+        self.claim(plan)
+        if self._controlled and release != self.serving():
+            turn.lease(application)
         if not self.serving():
             account.remember(application)
         secret.keep(application.home, new_secret)
@@ -140,22 +163,29 @@ class Node:
         if release in self._releases():
             Overlay(application, release).refuse_foreign()
         if archive:
-            self._unpack(release, archive)
+            store.unpack(application, release, archive, changes.parse(plan["kept"]) if plan.get("kept") else None)
         # A server that catches up finds shared folders filled, and must not need its storage for that.
         self._furnish(release, leads and (release != plan["former"] or release == self.serving()))
         run(["sync", "--file-system", application.home])
-        if release != self.serving() and not plan["install"]:
-            self._warm(release, plan["strict"])
-        if plan["command"] or plan["install"]:
-            live.pause(application)
+        if release == self.serving():
+            declared.keep(self._declared)
+        self._pause(plan)
+
+    def warm(self, plan: Plan) -> None:
+        """Have PHP compile a new release, and stop it if a page fails."""
+        if plan["release"] != self.serving() and not plan["install"]:
+            for page in self._application.warm:
+                answer = php.page(self._application, plan["release"], page)
+                former = partial(php.page, self._application, self.serving(), page)
+                if plan["strict"] and (fault := php.fault(answer, former)):
+                    raise ReleaseError(f"it answers {page} with {fault}. {_REQUESTED}")
 
     def hold(self, plan: Plan) -> None:
         """Write all that the switch needs, so that a disk that fills now stops nothing; then have requests wait."""
         if not self._is_mine(plan) or self._record(self.serving())["serial"] not in plan["serials"]:
             raise ReleaseError(_OTHER_RUN)
-        if plan["command"] or plan["install"]:
-            # Again: the other servers may have taken longer than a pause lasts.
-            live.pause(self._application)
+        # Again: the other servers may have taken longer than a pause lasts.
+        self._pause(plan)
         record = f"{self._application.folder(plan['release'])}.json"
         replace(record, json.dumps({key: plan[key] for key in ("serial", "before")}))
         self._next.unlink(missing_ok=True)
@@ -179,8 +209,8 @@ class Node:
             raise ReleaseError(_OTHER_RUN)
         gate.open_later(delay, self._application.gate, str(self._next), self._application.current)
 
-    def finish(self, plan: Plan, delay: float) -> float:
-        """Wait for the switch, remove what is no longer kept, and return when it has happened."""
+    def confirm(self, plan: Plan, delay: float) -> float:
+        """Wait until the switch is on the disk, and return when it has happened."""
         end = time.monotonic() + delay + _LATE_S
         while self._next.is_symlink() and time.monotonic() < end:
             time.sleep(0.05)
@@ -190,12 +220,18 @@ class Node:
             raise ReleaseError(f"{self._application.current} could not be replaced. Check the disk.")
         self._restored.unlink(missing_ok=True)
         flush(self._application.home)
-        switched = os.lstat(self._application.current).st_ctime
+        return os.lstat(self._application.current).st_ctime
+
+    def finish(self, plan: Plan, delay: float) -> float:
+        """Confirm the switch, and remove what is no longer kept."""
+        switched = self.confirm(plan, delay)
+        declared.keep(self._declared)
         if php.is_running() and self._releases()[1:]:
             # Else a script that is included by way of the link could be cached from the old release again.
             time.sleep(min(max(switched + php.LINKS_REMEMBERED_S - time.time(), 0), php.LINKS_REMEMBERED_S))
         # Requests may still be at work in the one that it has left.
         self._tidy([plan["release"], *plan["before"], plan["former"]])
+        turn.end_lease(self._application)
         return switched
 
     def abort(self, plan: Plan) -> None:
@@ -203,6 +239,7 @@ class Node:
         if self._is_mine(plan):
             gate.reopen(self._application.gate)
             live.resume(self._application)
+            turn.end_lease(self._application)
             self._next.unlink(missing_ok=True)
             self._tidy([self.serving(), *self._record(self.serving())["before"]], failed=plan["release"])
 
@@ -233,7 +270,10 @@ class Node:
         changed = self.settle()
         if self.serving() and not account.former(self._application):
             account.remember(self._application)
+        if self.serving() and declared.keep(self._declared):
+            changed.append("its declaration")
         account.resume(self._application)
+        turn.end_lease(self._application)
         self.folders.end_moves()
         self._retired.unlink(missing_ok=True)
         self._restored.unlink(missing_ok=True)
@@ -251,6 +291,15 @@ class Node:
         """Return the live release; empty where there is none."""
         return live.release(self._application)
 
+    def kept(self) -> list[str]:
+        """Return the releases that it has with their archives."""
+        return [name for name in self._releases() if os.path.exists(self._application.archive(name))]
+
+    def _pause(self, plan: Plan) -> None:
+        if self._controlled and (plan["command"] or plan["install"]):
+            live.pause(self._application)
+            turn.lease(self._application)
+
     def _releases(self) -> list[str]:
         marked = (one.parent for one in self._home.glob(f"releases/*/{MARK}"))
         return sorted(one.name for one in marked if _OURS.fullmatch(one.name) and not one.is_symlink())
@@ -259,7 +308,7 @@ class Node:
         return live.record(self._application, release)
 
     def _is_mine(self, plan: Plan) -> bool:
-        return self._claim.exists() and bool(self._claim.read_text(encoding="utf-8") == plan["run"])
+        return bool(self.claimant() == plan["run"])
 
     def _refuse_others(self) -> None:
         """Stop at the home of another tool, and at a command that has outlived its run."""
@@ -274,24 +323,6 @@ class Node:
                     "Move that folder away, or give the application another name."
                 )
         self._commands.refuse_busy()
-
-    def _unpack(self, release: str, archive: str) -> None:
-        folder, part = Path(self._application.folder(release)), self._part
-        remove(part)
-        shutil.copyfile(archive, part)
-        part.chmod(0o600)
-        part.replace(self._application.archive(release))
-        if not (folder / MARK).exists():
-            part.mkdir()
-            run(["tar", "--extract", "--gzip", "--no-same-owner", f"--file={archive}", f"--directory={part}"])
-            replace(str(part / MARK), str(folder))
-            # OPcache takes no script that is younger than two seconds, and the controller's clock may be ahead.
-            run(["find", str(part), "-newermt", "5 seconds ago", "-exec", "touch", "-hd", "5 seconds ago", "{}", "+"])
-            run(["sync", "--file-system", str(part)])
-            remove(Path(f"{folder}.overlay.json"))
-            remove(Path(self._application.state(release)))
-            remove(folder)
-            part.rename(folder)
 
     def _differences(self, release: str) -> list[str]:
         public = self._application.public
@@ -310,6 +341,8 @@ class Node:
         return [*overlay.differences(), *(name for name, is_due in due.items() if is_due)]
 
     def _furnish(self, release: str, seeds: bool) -> None:
+        for path in store.lent(self._application, release) if release != self.serving() else ():
+            os.unlink(f"{self._application.folder(release)}/{path}")
         self.folders.create(release)
         overlay = Overlay(self._application, release)
         former = overlay.links()
@@ -339,18 +372,6 @@ class Node:
         if changed or page_cache.is_missing(application, release):
             page_cache.clear(application, release)
         return changed
-
-    def _warm(self, release: str, strict: bool) -> None:
-        """A page may be refused, as for want of a password, where the release that serves refuses it too."""
-        for page in self._application.warm:
-            status = php.status(self._application, release, page)
-            if not strict or status < 400:
-                continue
-            if status >= 500 or php.status(self._application, self.serving(), page) < 400:
-                raise ReleaseError(
-                    f"it answers {page} with status {status}. Fix the release. If the page cannot work before the "
-                    "database is upgraded, name others in warm."
-                )
 
     def _tidy(self, kept: list[str], failed: str = "") -> None:
         """Remove our other releases, and nothing else. Without room on the disk, too: it may be why one has failed."""

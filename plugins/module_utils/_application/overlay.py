@@ -44,6 +44,11 @@ class Overlay:
         public: str | None = self._record["public"]
         return public
 
+    @property
+    def paths(self) -> list[str]:
+        """All that it has put there."""
+        return list(self._record["paths"])
+
     def links(self) -> dict[str, str]:
         """Return where its links lead now, of those to folders that outlive it."""
         places = {path: self._folder / path for path in self._record["paths"]}

@@ -6,13 +6,18 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
+from pathlib import Path
 from tempfile import NamedTemporaryFile
+from typing import Optional
 
 from .._fastcgi import FastCgiError, ask
 from .model import Application
 
+# Its status, and its text if that is from PHP.
+Answer = tuple[int, Optional[str]]
+_END = "</html>"
 # All pools have one cache. This pool runs no script of an application, and its workers keep what a request has set.
 _HEALTH = "/run/php/ha-web.health.sock"
 # Its like for another user: only who can reach a script can have it forgotten.
@@ -29,24 +34,44 @@ foreach (array_keys(opcache_get_status()['scripts'] ?? []) as $script) {
 """
 
 
-def status(application: Application, release: str, page: str) -> int:
+def page(application: Application, release: str, url: str) -> Answer:
     """Ask a release for a page as Apache would, also one that does not serve."""
     known = application.environment(release)
-    path, _mark, query = page.partition("?")
+    path, _mark, query = url.partition("?")
     tried = [re.sub(r"\.php/.*", ".php", path), *(f"{path.rstrip('/')}/{name}" for name in application.indexes)]
     root = known["DOCUMENT_ROOT"]
     script = next((one for one in [*tried, application.front_controller] if os.path.isfile(root + one)), "")
     if not script.endswith(".php") or not application.socket:
-        return 200 if script else 404
+        return 200 if script else 404, None
     request = {
         **{"REQUEST_METHOD": "GET", "SERVER_PROTOCOL": "HTTP/1.1", "REMOTE_ADDR": "127.0.0.1"},
-        **{"SCRIPT_FILENAME": root + script, "SCRIPT_NAME": script, "REQUEST_URI": page, "QUERY_STRING": query},
+        **{"SCRIPT_FILENAME": root + script, "SCRIPT_NAME": script, "REQUEST_URI": url, "QUERY_STRING": query},
         **{"HTTPS": "on", "SERVER_PORT": "443"},
     }
     try:
-        return ask(application.socket, {**request, **known}, _PAGE_S)[0]
+        return ask(application.socket, {**request, **known}, _PAGE_S)
     except FastCgiError:
-        return 503
+        return 503, None
+
+
+def fault(answer: Answer, former: Callable[[], Answer]) -> str:
+    """Return what is wrong with a page. What the former release does too is not, such as to ask for a password."""
+    status, text = answer
+    if status >= 400:
+        return f"status {status}" if status >= 500 or former()[0] < 400 else ""
+    if status != 200 or text is None or _END in text.lower():
+        return ""
+    before = former()[1] or ""
+    if not text.strip():
+        return "an empty page" if before.strip() else ""
+    # After an error PHP cannot take back the status that it has sent.
+    return "a page that breaks off" if "<html" in text.lower() and _END in before.lower() else ""
+
+
+def version() -> str:
+    """Return that of the newest PHP-FPM, as 8.2; empty without one."""
+    found = [re.findall(r"\d+", one.name) for one in Path("/usr/sbin").glob("php-fpm?*")]
+    return ".".join(max(found, key=lambda parts: [*map(int, parts)], default=[]))
 
 
 def is_running() -> bool:

@@ -13,6 +13,8 @@ from contextlib import suppress
 from functools import partial
 from typing import IO
 
+from .._application.model import Application
+from .._application.store import whole_archive
 from . import brick, database, repository, shares
 from .catalogue import COMPLETE, PARTIAL, Snapshot, gap_tags, tags, words
 from .model import BackupError
@@ -60,6 +62,7 @@ class Saving:
             # Until site has run after a restore, the data is of another release.
             fits = kind != COMPLETE or not os.path.exists(f"{home}/restored")
             if release == settings.live_release(name) and os.path.exists(archive) and fits:
+                whole_archive(Application(name, home, gate=""), release)
                 paths += [archive, *filter(os.path.exists, [f"{home}/secret"])]
                 self._saved[f"application/{name}"] = release
             elif kind == COMPLETE:

@@ -11,9 +11,11 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
+from ...module_utils._application import changes
 from ...module_utils._application.model import Application, Move, ReleaseError
+from . import dashboard
 from .rename import ONE_AT_A_TIME, Rename
-from .source import pack
+from .source import Target, pack
 
 # By server, what it has said of one application.
 Seen = Mapping[str, Mapping[str, Any]]
@@ -39,16 +41,19 @@ class Plan:
     maintenance: Mapping[str, Any] = field(default_factory=dict)
     # Whether a page that fails stops it.
     strict: bool = False
-    # On the controller. Where a holder is named, it is fetched from there, where it is held.
+    # On the controller. Where a holder is named, it is fetched from there.
     archive: str = ""
     holder: str = ""
-    held: str = ""
+    # The changes from the dashboard that take the place of the source's files.
+    kept: Mapping[str, Any] = field(default_factory=dict)
     # Servers that have anything to do, that must be sent the archive, and that switch.
     working: list[str] = field(default_factory=list)
     lacking: list[str] = field(default_factory=list)
     switching: list[str] = field(default_factory=list)
     moves: list[Move] = field(default_factory=list)
     words: list[str] = field(default_factory=list)
+    # Those of them that must be said before it goes live.
+    notes: list[str] = field(default_factory=list)
     run: str = field(default_factory=lambda: uuid.uuid4().hex)
 
 
@@ -61,8 +66,13 @@ def plan(
     *,
     moves: Sequence[Move] = (),
     named: str = "",
+    policy: str = "keep",
+    check: bool = False,
 ) -> Plan:
-    """Plan for ``hosts``; ``wanted`` is same, new or former. The source is packed into ``folder`` if needed."""
+    """Plan for ``hosts``; ``wanted`` is same, new or former. The source is packed into ``folder`` if needed.
+
+    ``policy`` says what becomes of changes from the dashboard.
+    """
     right = _right(seen)
     _refuse(application, wanted, {host: seen[host] for host in hosts}, right["release"])
     bare = [host for host in hosts if not seen[host]["release"]]
@@ -76,10 +86,7 @@ def plan(
     elif wanted == "same" and restored not in ("", made.release):
         made = _next(application, made, restored, [made.release, *made.before], "")
     elif wanted == "new" or not made.release:
-        name, archive, room, _notes = pack(application, folder)
-        made = replace(made, archive=str(archive))
-        if name != made.release:
-            made = _next(application, made, name, [made.release, *made.before], "once")
+        made, room = _from_source(application, made, seen, folder, policy=policy, check=check)
     switching = [host for host in hosts if (seen[host]["release"], seen[host]["serial"]) != (made.release, made.serial)]
     lacking = [host for host in switching if made.release not in seen[host]["has"]]
     full = [f"{host} has {seen[host]['free'] >> 20} MiB" for host in lacking if seen[host]["free"] < room]
@@ -87,16 +94,51 @@ def plan(
         raise ReleaseError(
             f"it needs {(room >> 20) + 1} MiB in {application.home}, and {', '.join(full)}. Free disk space."
         )
-    if lacking and not made.archive:
+    if lacking and not made.archive and not (check and made.release != made.former and wanted != "former"):
         holder = next((host for host, one in seen.items() if made.release in one["has"]), "")
         if not holder:
             raise ReleaseError(f"no reachable server has the archive of {made.release}. Deploy it from its source.")
-        made = replace(made, holder=holder, held=application.archive(made.release), archive=str(folder / "fetched"))
+        made = replace(made, holder=holder, archive=str(folder / "fetched"))
     working = [host for host in hosts if host in switching or _differs(seen, host) or moves]
     installed = made.former or any(one["installed"] for one in seen.values())
     made = replace(made, install=bool(application.install) and not installed, maintenance=_maintenance(seen))
     made = replace(made, working=working, lacking=lacking, switching=switching, moves=list(moves))
-    return replace(made, words=list(_words(application, made, wanted, seen)))
+    return replace(made, words=[*_words(application, made, wanted, seen)])
+
+
+def _from_source(
+    application: Application, last: Plan, seen: Seen, folder: Path, *, policy: str, check: bool
+) -> tuple[Plan, int]:
+    """Also return the room that it needs."""
+    live = _changes(_right(seen), last.release)
+    has = {name for one in seen.values() for name in one["has"]}
+    # Changes are compared with the source's files, unless they were made to these.
+    known = {live.source} if live.paths and policy != "discard" else has
+    php = min((one["php"] for one in seen.values() if one["php"]), key=lambda x: [*map(int, x.split("."))], default="")
+    packed = pack(application, folder, Target(php, frozenset(known), check))
+    kept, words = dashboard.carried_over(application, live, packed, policy)
+    made = replace(last, notes=[f"{last.name}: {one}" for one in (*packed.notes, *words)])
+    if (name := last.release if kept == live else kept.name(packed.name.rpartition("-")[0])) != last.release:
+        made = _next(application, made, name, [last.release, *last.before], "once")
+    if packed.archive and not (kept.paths and kept == live):
+        made = replace(made, archive=str(packed.archive), kept=kept.plain() if kept.paths else {})
+    return made, packed.room
+
+
+def listed(application: Application, seen: Seen, folder: Path) -> Plan:
+    """Plan nothing but to say which releases there are, and where the live one's changes can be fetched."""
+    host, right = next((host, one) for host, one in seen.items() if one is _right(seen))
+    words = [f"{application.name}:{'' if right['release'] else ' no release'}"]
+    for name in filter(None, [right["release"], *right["before"]]):
+        serial = right["dates"].get(name, 0)
+        # The serial of a first release is no time.
+        when = time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(serial)) if serial > 1 << 30 else "first"
+        words.append(f"  {name}  {when}{'  live' * (name == right['release'])}")
+        if (its := _changes(right, name)).paths:
+            words.append(f"    {its.source}, and from the dashboard: {', '.join(its.items())}")
+    holder = host if _changes(right, right["release"]).paths else ""
+    made = Plan(application.name, right["release"], right["release"], right["serial"], right["before"], [])
+    return replace(made, words=words, holder=holder, archive=str(folder / "fetched"))
 
 
 def with_former_maintenance(made: Plan, seen: Mapping[str, Seen], rename: Rename, hosts: Sequence[str]) -> Plan:
@@ -161,6 +203,16 @@ def refuse_second_installation(application: Application, seen: Seen, absent: Seq
         )
 
 
+def refuse_minority(application: Application, seen: Seen, absent: Sequence[str]) -> None:
+    """Refuse a release while servers are silent that may have made one without the others."""
+    silent = [host for host in absent if host not in seen]
+    if application.changeable and len(silent) > len(seen):
+        raise ReleaseError(
+            f"{', '.join(silent)} cannot be reached, and may have newer changes from the dashboard. Start one of "
+            "them, or take them out of the group web."
+        )
+
+
 def _refuse(application: Application, wanted: str, seen: Seen, right: str) -> None:
     for host, said in seen.items():
         stays = wanted == "same" and said["release"] == right
@@ -174,6 +226,10 @@ def _refuse(application: Application, wanted: str, seen: Seen, right: str) -> No
 
 def _right(seen: Seen) -> Mapping[str, Any]:
     return max(seen.values(), key=lambda one: (bool(one["release"]), one["serial"]))
+
+
+def _changes(said: Mapping[str, Any], release: str) -> changes.Changes:
+    return changes.parse(said["changes"].get(release, {"source": release, "paths": {}}))
 
 
 def _maintenance(seen: Seen) -> Mapping[str, Any]:
@@ -218,7 +274,7 @@ def _words(application: Application, made: Plan, wanted: str, seen: Seen) -> Ite
         hosts = ", ".join(host for host in made.switching if seen[host]["release"] == old)
         yield f"{made.name}: {old or 'nothing'} -> {made.release} on {hosts}"
         if old != made.former and wanted != "same":
-            yield f"{hosts} had missed a release: lvs.ha_web.site returns excluded servers to the pool."
+            yield f"{hosts} had missed a release. If the directors keep it out, lvs.ha_web.site returns it."
     for host in made.working:
         if host not in made.switching and _differs(seen, host):
             yield f"{made.name}: {', '.join(_differs(seen, host))} updated on {host}"

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 
-from . import backup, quarantine, scheduler
+from . import backup, quarantine, releases, scheduler
 from .clusters import Groups, clusters, overlaps, without_web
 from .database import tier as database
 from .declared.inventory import Inventory, Reader
@@ -44,12 +44,13 @@ def build(inventory: Inventory) -> Topology:
     packages = (*_PACKAGES, overlay)
     if problems := as_written.problems() + reader.problems() + validate(declared, [tier.RULES for tier in packages]):
         raise TopologyError(problems)
-    topology = derive(declared, [tier.open_ports for tier in (*packages, quarantine)])
+    topology = derive(declared, [tier.open_ports for tier in (*packages, quarantine, releases)])
     for tier in packages:
         tier.derive(topology, declared)
     scheduler.derive(topology, declared)
     backup.derive(topology, declared)
     quarantine.derive(topology, declared)
+    releases.derive(topology, declared)
     topology.single_points.update(single_points(declared))
     topology.summary.extend(f"single point of failure: {words}" for words in topology.single_points.values())
     return topology

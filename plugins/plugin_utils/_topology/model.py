@@ -741,6 +741,8 @@ class Topology:
     overlay: Overlay = field(default_factory=Overlay)
     # The addresses of the hosts that watch each other.
     quarantine: dict[str, str] = field(default_factory=dict)
+    # The web servers that fetch releases from each other, with their addresses.
+    releases: dict[str, str] = field(default_factory=dict)
     # Where nodes answer ha-web status; 0 for nowhere.
     status_port: int = 0
     # What the cluster would not survive, a sentence for each host or server.

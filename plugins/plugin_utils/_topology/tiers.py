@@ -37,7 +37,7 @@ TIERS = {
             ["nfs", "php", "apache", "nginx", "eaccelerator", "realserver"],
             [
                 *("php*-fpm", "apache2", "nginx", "ha-web-scheduler"),
-                *("ha-web-queue.socket", "ha-web-cache-lock", "ha-web-purge"),
+                *("ha-web-queue.socket", "ha-web-cache-lock", "ha-web-purge", "ha-web-releases"),
             ],
             {"nginx": 9113, "apache": 9117, "opcache": 9145},
         ),

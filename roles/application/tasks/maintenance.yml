@@ -7,6 +7,7 @@
     applications: "{{ __application_config.chosen }}"
     page: "{{ __application_page }}"
     now: "{{ now().timestamp() | int }}"
+  register: __application_maintained
 
 - name: Choose a leader
   ansible.builtin.import_tasks: choose_leader.yml

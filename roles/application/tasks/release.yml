@@ -28,7 +28,7 @@
       no_log: true
       when: __application_leads and __application_plan.secret_holder != ''
 
-    - name: Unpack and warm up {{ __application_plan.release }}
+    - name: Unpack {{ __application_plan.release }}
       lvs.ha_web.release:
         step: prepare
         archive: "{{ __application_plan.archive if inventory_hostname in __application_plan.lacking else '' }}"
@@ -37,6 +37,21 @@
       register: __application_prepared
       failed_when: false
       when: inventory_hostname in __application_plan.working
+
+    # Its first request may migrate the database.
+    - name: Try the release on one server
+      lvs.ha_web.release:
+        step: warm
+      register: __application_tried
+      failed_when: false
+      when: __application_leads and __application_warms and not __application_not_unpacked
+
+    - name: Warm the release up on the other servers
+      lvs.ha_web.release:
+        step: warm
+      register: __application_warmed
+      failed_when: false
+      when: not __application_leads and __application_warms and not __application_not_unpacked + __application_refused
 
     - name: Prepare the switch, and hold requests
       lvs.ha_web.release:
@@ -107,7 +122,8 @@
   ansible.builtin.set_fact:
     __application_lost: "{{ lost | map(attribute='inventory_hostname') | union(__application_lost | default([])) }}"
     __application_left: "{{ told | map(attribute='item.0') | union(__application_left | default([])) }}"
-  loop: [__application_prepared, __application_held, __application_switched, __application_finished]
+  loop: [__application_prepared, __application_tried, __application_warmed, __application_held, __application_switched,
+         __application_finished]
   when: ha_web_topology.groups.web is not subset(ansible_play_hosts) and application_release != 'same'
   vars:
     lost: "{{ ha_web_topology.groups.web | map('extract', hostvars) | selectattr(item, 'defined')

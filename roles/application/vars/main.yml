@@ -10,6 +10,9 @@ __application_leader: "{{ hostvars[__application_first] }}"
 __application_answers: "{{ __application_hosts | map('extract', hostvars, '__application_seen')
   + __application_leader['__application_others'].results | default([]) }}"
 
+# Those of the others that fetch by themselves what they miss.
+__application_followers: "{{ (__application_seen | default(__application_maintained)).followers }}"
+
 # Applications whose user changes, and the shares of ours that change hands with them.
 __application_changing: "{{ __application_hosts | map('extract', hostvars)
   | map(attribute='__application_users.changing', default=[]) | flatten | unique }}"
@@ -19,13 +22,19 @@ __application_handed: "{{ __application_config.shares | selectattr('owner')
 # Of one release.
 __application_is_new: "{{ __application_plan.former not in ('', __application_plan.release) }}"
 __application_switches: "{{ inventory_hostname in __application_plan.switching and not ansible_check_mode }}"
+__application_warms: "{{ __application_switches and not __application_plan.install }}"
 __application_switching: "{{ __application_hosts | select('in', __application_plan.switching) }}"
 
 # The results of its steps. Tasks ignore a failure so that all servers can abort; only a failure has a message.
 __application_preparations: "{{ __application_hosts | map('extract', hostvars, '__application_prepared') }}"
 __application_holds: "{{ __application_switching | map('extract', hostvars, '__application_held') }}"
 __application_once: "{{ __application_leader['__application_ran'] }}"
-__application_unprepared: "{{ __application_preparations | reject('skipped') | selectattr('msg', 'defined') }}"
+__application_trials: "{{ __application_hosts | map('extract', hostvars, '__application_tried') }}"
+__application_warm_ups: "{{ __application_hosts | map('extract', hostvars, '__application_warmed') }}"
+__application_not_unpacked: "{{ __application_preparations | reject('skipped') | selectattr('msg', 'defined') }}"
+__application_refused: "{{ __application_trials | reject('skipped') | selectattr('msg', 'defined') }}"
+__application_unprepared: "{{ __application_not_unpacked + __application_refused
+  + __application_warm_ups | reject('skipped') | selectattr('msg', 'defined') | list }}"
 __application_not_held: "{{ __application_holds | reject('skipped') | selectattr('msg', 'defined') }}"
 __application_failed: "{{ __application_unprepared + __application_not_held
   + [__application_once] | reject('skipped') | selectattr('msg', 'defined') | list }}"

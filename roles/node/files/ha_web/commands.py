@@ -48,6 +48,7 @@ COMMANDS = {
     "purge": "scheduler.purge",
     "quarantine": "quarantine.watch",
     "queue": "web.request_queue",
+    "releases": "releases.daemon",
     "report": "status.report",
     "reset": "director.reset",
     "scheduler": "scheduler.daemon",

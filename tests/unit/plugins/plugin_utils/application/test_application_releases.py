@@ -106,6 +106,8 @@ class Servers:
             for host in made["working"]:
                 self.node(host).prepare(made, archive if host in made["lacking"] else "", host == "a", told)
             for node in nodes:
+                node.warm(made)
+            for node in nodes:
                 node.hold(made)
             if made["command"] or made["install"]:
                 nodes[0].once(made)

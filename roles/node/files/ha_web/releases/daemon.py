@@ -1,0 +1,145 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""The service: ha-web releases. Its loop only listens. All work is done by children, each of which ends with it."""
+
+from __future__ import annotations
+
+import os
+import select
+import socket
+import sys
+import time
+import traceback
+from contextlib import suppress
+from functools import partial
+from pathlib import Path
+from typing import Callable, NoReturn
+
+from ansible_collections.lvs.ha_web.plugins.module_utils._application.service import SETTINGS
+
+from ..systemd import Notifier
+from . import install, member
+from .follow import Outcome, follow, leave_pool
+from .heartbeats import Heartbeats
+from .line import Line
+from .settings import Settings, load
+
+_EVERY_S, _AGAIN_S = 1, 15
+# After a boot: how long it waits for the last server, and for the one that makes a majority.
+_ALL_S, _MAJORITY_S = 3, 15
+_MOST_CHILDREN = 16
+_IP_FREEBIND = 15
+
+
+def _bound(settings: Settings, kind: int) -> socket.socket:
+    address = settings.hosts[settings.host]
+    line = socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET, kind | socket.SOCK_NONBLOCK)
+    line.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, kind == socket.SOCK_STREAM)
+    line.setsockopt(socket.IPPROTO_IP, _IP_FREEBIND, 1)
+    line.bind((address, settings.port))
+    return line
+
+
+class Daemon:
+    def __init__(self, settings: Settings) -> None:
+        self._settings = settings
+        self._udp, self._servers = _bound(settings, socket.SOCK_DGRAM), _bound(settings, socket.SOCK_STREAM)
+        self._dashboards = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM | socket.SOCK_NONBLOCK)
+        Path(settings.socket).unlink(missing_ok=True)
+        self._dashboards.bind(settings.socket)
+        # Who calls is checked by user.
+        os.chmod(settings.socket, 0o666)
+        self._servers.listen()
+        self._dashboards.listen()
+        self._heartbeats = Heartbeats(settings, self._udp)
+        self._children: dict[socket.socket, set[int]] = {self._servers: set(), self._dashboards: set()}
+        self._follower, self._outcome = 0, Outcome.CURRENT
+        self._is_behind = False
+        self._compared: object = None
+        self._due = self._beat = 0.0
+        self._boot = None if os.path.exists(settings.serving) else time.monotonic()
+        if self._boot is not None and len(settings.hosts) > 1:
+            leave_pool(settings)
+
+    def turn(self) -> None:
+        if time.monotonic() >= self._beat:
+            self._beat = time.monotonic() + _EVERY_S
+            self._heartbeats.send()
+        self._reap()
+        if not self._follower:
+            self._follow()
+        open_to = [one for one, its in self._children.items() if len(its) < _MOST_CHILDREN]
+        for ready in select.select([self._udp, *open_to], [], [], max(self._beat - time.monotonic(), 0))[0]:
+            if ready is self._udp:
+                self._heartbeats.receive()
+            else:
+                self._accept(ready)
+
+    def _accept(self, listener: socket.socket) -> None:
+        settings = self._settings
+        with suppress(OSError):
+            connection, source = listener.accept()
+            with connection:
+                if listener is self._dashboards:
+                    work = partial(install.serve, settings, connection, self._heartbeats.heard())
+                    self._children[listener].add(self._fork(work))
+                elif source[0] in settings.hosts.values():
+                    self._children[listener].add(self._fork(partial(_serve, settings, connection)))
+
+    def _follow(self) -> None:
+        heard, now = self._heartbeats.heard(), time.monotonic()
+        differing = {name: one for name, one in heard.items() if one != self._heartbeats.own}
+        if not differing:
+            self._outcome, self._is_behind = Outcome.CURRENT, False
+        elif (differing, self._heartbeats.own) != self._compared or now >= self._due:
+            self._compared = (differing, self._heartbeats.own)
+            self._follower = self._fork(partial(follow, self._settings, differing))
+            return
+        if self._boot is not None:
+            hosts, waited = len(self._settings.hosts), now - self._boot
+            enough = len(heard) + 1 == hosts or (2 * (len(heard) + 1) > hosts and waited > _ALL_S)
+            if not (enough and self._outcome != Outcome.UNKNOWN) and waited < _MAJORITY_S:
+                return
+            self._boot = None
+        if not self._is_behind:
+            Path(self._settings.unhealthy).unlink(missing_ok=True)
+
+    def _reap(self) -> None:
+        with suppress(ChildProcessError):
+            while (ended := os.waitpid(-1, os.WNOHANG))[0]:
+                for children in self._children.values():
+                    children.discard(ended[0])
+                if ended[0] == self._follower:
+                    status = os.waitstatus_to_exitcode(ended[1])
+                    self._follower, self._outcome = 0, next((x for x in Outcome if x == status), Outcome.BEHIND)
+                    if self._outcome != Outcome.UNKNOWN:
+                        self._is_behind = self._outcome == Outcome.BEHIND
+                    self._due = time.monotonic() + (_EVERY_S if self._outcome == Outcome.UNKNOWN else _AGAIN_S)
+
+    def _fork(self, work: Callable[[], int | None]) -> int:
+        if child := os.fork():
+            return child
+        status = 1
+        try:
+            for one in (self._udp, self._servers, self._dashboards):
+                one.close()
+            status = work() or 0
+        except Exception:
+            traceback.print_exc()
+        finally:
+            sys.stderr.flush()
+            os._exit(status)
+
+
+def _serve(settings: Settings, connection: socket.socket) -> None:
+    with suppress(ConnectionError, socket.timeout):
+        member.serve(settings, Line(connection, settings.key, calls=False))
+
+
+def main(file: str = SETTINGS) -> NoReturn:
+    os.umask(0o022)
+    notifier, daemon = Notifier(), Daemon(load(file))
+    while True:
+        notifier.ready("listening")
+        notifier.alive()
+        daemon.turn()
