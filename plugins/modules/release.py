@@ -73,7 +73,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lvs.ha_web.plugins.module_utils._application import declared, secret, store, turn
+from ansible_collections.lvs.ha_web.plugins.module_utils._application import declared, php, secret, store, turn
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import (
     HOMES,
     Application,
@@ -123,7 +123,8 @@ def run(given: Mapping[str, Any], check_mode: bool) -> dict[str, Any]:
     nodes = {name: Node(one) for name, one in applications.items()}
     others = dict(undeclared(HOMES, [*nodes, *given["declared"]]))
     if step == "look":
-        seen = {name: node.look() for name, node in nodes.items()}
+        version = php.version()
+        seen = {name: {**node.look(), "php": version} for name, node in nodes.items()}
         # A new application may be an old one under another name.
         renamed = others if not all(one["in_service"] for one in seen.values()) else {}
         seen |= {name: node.in_service() for name, node in renamed.items()}

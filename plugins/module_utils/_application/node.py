@@ -84,7 +84,6 @@ class Node:
             "has": self.kept(),
             "changes": {name: changes.read(self._application.folder(name)).plain() for name in self._releases()},
             "dates": {name: self._record(name)["serial"] for name in self._releases()},
-            "php": php.version(),
             "free": shutil.disk_usage(disk).free,
             "installed": self._installed.exists(),
             "restored": self._restored.read_text(encoding="utf-8") if self._restored.exists() else "",

@@ -13,7 +13,8 @@ from tempfile import NamedTemporaryFile
 from typing import Optional
 
 from .._fastcgi import FastCgiError, ask
-from .model import Application
+from .disk import run
+from .model import Application, ReleaseError
 
 # Its status, and its text if that is from PHP.
 Answer = tuple[int, Optional[str]]
@@ -37,7 +38,9 @@ foreach (array_keys(opcache_get_status()['scripts'] ?? []) as $script) {
 def page(application: Application, release: str, url: str) -> Answer:
     """Ask a release for a page as Apache would, also one that does not serve."""
     known = application.environment(release)
-    path, _mark, query = url.partition("?")
+    if not (served := application.rewritten(url)):
+        return 302, None
+    path, _mark, query = served.partition("?")
     tried = [re.sub(r"\.php/.*", ".php", path), *(f"{path.rstrip('/')}/{name}" for name in application.indexes)]
     root = known["DOCUMENT_ROOT"]
     script = next((one for one in [*tried, application.front_controller] if os.path.isfile(root + one)), "")
@@ -69,9 +72,11 @@ def fault(answer: Answer, former: Callable[[], Answer]) -> str:
 
 
 def version() -> str:
-    """Return that of the newest PHP-FPM, as 8.2; empty without one."""
-    found = [re.findall(r"\d+", one.name) for one in Path("/usr/sbin").glob("php-fpm?*")]
-    return ".".join(max(found, key=lambda parts: [*map(int, parts)], default=[]))
+    """Return that of the newest PHP-FPM, as 8.2; before the first is installed, that which apt would install."""
+    names = " ".join(one.name for one in Path("/usr/sbin").glob("php-fpm?*"))
+    with suppress(ReleaseError, OSError):
+        names = names or run(["apt-cache", "depends", "php-fpm"])
+    return max(re.findall(r"\d+\.\d+", names), key=lambda one: [*map(int, one.split("."))], default="")
 
 
 def is_running() -> bool:

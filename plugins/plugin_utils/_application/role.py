@@ -21,7 +21,7 @@ from .settings import PURGE, URL
 def configure(role: Role) -> dict[str, Any]:
     """``chosen`` is JSON, so that modules can hide it as one secret.
 
-    Only ``with_sources``, for the controller, has the sources: a git address may hold a login.
+    Only ``with_sources``, for the controller, has the sources: a git address or a build may hold a login.
     """
     hosts, names = role.variable("apache_virtual_hosts"), role.get("names")
     wanted = [one for one in role.applications if not names or one.name in names]
@@ -33,7 +33,7 @@ def configure(role: Role) -> dict[str, Any]:
         "shares": list(_shares(role, chosen)),
         "declared": [one.name for one in role.applications],
         "sessions": session_store([one["path"] for one in role.node.get("mounts", [])], role.applications),
-        "chosen": json.dumps({one.name: asdict(replace(one, source="")) for one in chosen}),
+        "chosen": json.dumps({one.name: asdict(replace(one, source="", build="", build_env={})) for one in chosen}),
         "with_sources": json.dumps({one.name: asdict(one) for one in chosen}),
         "visits": [
             {"name": one.name, "pages": one.warm or ["/"], "guarded": guarded(one, hosts), "installer": one.installer}
