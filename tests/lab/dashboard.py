@@ -10,6 +10,7 @@ from contextlib import contextmanager
 
 from .bench.visits import PLAIN, PLAIN_ADDRESS
 from .dashboard_owner import Owner, owners
+from .dashboard_packages import Package
 from .dashboard_updates import MU_PLUGIN, UpdateServer, copy, mu_plugin
 from .measure import people
 from .settings import IN_NODES, REPO
@@ -22,6 +23,13 @@ _DUE = """require '/srv/applications/blog/current/wp-load.php';
 array_map('delete_site_transient', ['update_core', 'update_plugins', 'update_themes']);
 wp_clear_scheduled_hook('wp_version_check');
 exit(wp_schedule_event(time(), 'twicedaily', 'wp_version_check') ? 0 : 1);"""
+
+_INSTALL = """require '/srv/applications/blog/current/wp-load.php';
+require ABSPATH . 'wp-admin/includes/admin.php';
+require ABSPATH . 'wp-admin/includes/class-wp-upgrader.php';
+$done = (new Plugin_Upgrader($skin = new Automatic_Upgrader_Skin()))->install($argv[1]);
+echo implode(' ', $skin->get_upgrade_messages());
+exit($done === true ? 0 : 1);"""
 
 
 class DashboardSite(VisitedSite):
@@ -55,6 +63,11 @@ class DashboardSite(VisitedSite):
     def make_updates_due(self, host: str) -> None:
         """The next run of the task cron looks for updates, and installs the automatic ones."""
         self.cluster.run(host, f"runuser --user www-data -- php -r {shlex.quote(_DUE)}")
+
+    def install_by_command(self, host: str, package: Package) -> None:
+        """On this host, whatever the directors would choose. The update server must offer it."""
+        url = f"https://downloads.wordpress.org/{package.name}"
+        self.cluster.run(host, f"runuser --user www-data -- php -r {shlex.quote(_INSTALL)} {url}")
 
     @contextmanager
     def owner(self) -> Iterator[Owner]:

@@ -140,7 +140,7 @@ class Node:
             # The dashboard has made a release since the plan.
             plan = {**plan, "release": self.serving(), "former": self.serving()}
             release, archive = plan["release"], ""
-        if gate.is_kept(application.gate):
+        if self._controlled and gate.is_kept(application.gate):
             raise ReleaseError(_OTHER_RUN)
         for path, mount in application.mounts.items():
             if not _is_there(mount):
@@ -148,7 +148,8 @@ class Node:
         if leads and (plan["command"] or plan["install"]):
             self.folders.require(application.mounts.values())
         self._part.parent.mkdir(parents=True, exist_ok=True)
-        gate.reopen(application.gate)
+        if self._controlled:
+            gate.reopen(application.gate)
         self.claim(plan)
         if self._controlled and release != self.serving():
             turn.lease(application)
