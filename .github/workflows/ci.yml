@@ -49,8 +49,8 @@ jobs:
     name: ${{ matrix.target }}
     runs-on: ubuntu-24.04
     timeout-minutes: 30
-    # Debian's own, as the lab installs its packages.
-    container: debian:bookworm
+    # Debian's own, as the lab installs its packages. The tests of build make namespaces.
+    container: {image: "debian:bookworm", options: --privileged}
     strategy:
       fail-fast: false
       matrix:

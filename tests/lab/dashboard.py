@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from .bench.visits import PLAIN, PLAIN_ADDRESS
 from .dashboard_owner import Owner, owners
 from .dashboard_packages import Package
-from .dashboard_updates import MU_PLUGIN, UpdateServer, copy, mu_plugin
+from .dashboard_updates import MU_PLUGIN, PORT, UpdateServer, copy, mu_plugin
 from .measure import people
 from .settings import IN_NODES, REPO
 from .tools import applications
@@ -66,7 +66,7 @@ class DashboardSite(VisitedSite):
 
     def install_by_command(self, host: str, package: Package) -> None:
         """On this host, whatever the directors would choose. The update server must offer it."""
-        url = f"https://downloads.wordpress.org/{package.name}"
+        url = f"http://{CLIENT_ADDRESS}:{PORT}/{package.name}"
         self.cluster.run(host, f"runuser --user www-data -- php -r {shlex.quote(_INSTALL)} {url}")
 
     @contextmanager

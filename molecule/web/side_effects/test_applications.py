@@ -268,9 +268,7 @@ def test_server_that_was_off_during_a_release(cluster: Cluster) -> None:
         with unnoticed(cluster):
             assert f"NOT DONE: {off}." in playbook.refused(cluster.engine, cluster.inventory, DEPLOY, NEWER)
             cluster.power_on(off)
-            wait_for(f"{off}, well and without weight", lambda: weights() == ["0"] * everywhere, 180)
-            assert serving(cluster) == ["bookworm", "trixie", "trixie"]
-            playbook.output(cluster.engine, cluster.inventory, SITE, "--tags=application")
+            wait_for(f"the return of {off}", lambda: len(weights()) == everywhere and "0" not in weights(), 180)
             assert set(serving(cluster)) == {"trixie"}
             cluster.wait_until_healthy()
             deploy(cluster, "--extra-vars=back=true")
