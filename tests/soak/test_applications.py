@@ -146,7 +146,7 @@ def test_a_second_one_from_git_with_sessions(desk: Desk) -> None:
 @pytest.mark.step
 def test_no_page_is_of_two_releases(desk: Desk) -> None:
     commit("2 +")
-    assert "On web1, web2: it answers / with status 500" in desk.refused("deploy", ONLY_SHOP)
+    assert "On web1: it answers / with status 500" in desk.refused("deploy", ONLY_SHOP)
     commit("2")
     assert "-> shop-" in desk.run("deploy", ONLY_SHOP, "--check")
     with ThreadPoolExecutor() as pool:
@@ -162,8 +162,10 @@ def test_no_page_is_of_two_releases(desk: Desk) -> None:
 @pytest.mark.parametrize(("dying", "words"), [("web1", "no server was switched"), ("web2", "NOT DONE: web2.")])
 @pytest.mark.step
 def test_server_dies_during_the_command(desk: Desk, dying: str, words: str) -> None:
-    """web1 runs it."""
+    """web1 runs it. web2 cannot catch up by itself, as after an upgrade that it has missed."""
     cluster, var = desk.cluster, "/srv/applications/shop/local/var"
+    cluster.run("web2", "systemctl disable --now ha-web-releases")
+    cluster.run("web1", "rm -f /var/lib/ha-web-releases/peers.json; systemctl restart ha-web-releases")
     commit(f"3 /* {dying} */")
     cluster.run("web1", f"rm -f {var}/waits; touch {var}/wait")
     with ThreadPoolExecutor() as pool:

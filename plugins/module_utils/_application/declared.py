@@ -18,7 +18,8 @@ from .service import PEERS
 
 _FILE = "declared.json"
 # Secrets, and what no release needs.
-_LEFT_OUT = ("source", "ref", "build", "build_env", "install_env", "access", "tasks", "workers")
+_LEFT_OUT = ("source", "ref", "build", "build_env", "install_env", "access", "tasks")
+_COMPARED = ("name", "public", "each", "files", "symlinks", "workers")
 
 
 def keep(application: Application) -> bool:
@@ -47,9 +48,9 @@ def applications(homes: str) -> Iterator[Application]:
 
 
 def digest(*some: Application) -> str:
-    """Servers with the same one make the same of a release."""
+    """Servers with the same one make the same of a release, and run the same workers in it."""
     told = [
-        [one.name, secret.fingerprint(one.home), one.public, one.each, sorted(one.paths), one.files, one.symlinks]
+        [secret.fingerprint(one.home), sorted(one.paths), *(getattr(one, key) for key in _COMPARED)]
         for one in some
     ]
     return hashlib.sha256(json.dumps(told, sort_keys=True).encode()).hexdigest()[:16]

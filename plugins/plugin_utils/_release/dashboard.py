@@ -68,10 +68,11 @@ def _write(members: tarfile.TarFile, due: Changes, into: Path) -> None:
     into.mkdir(parents=True, exist_ok=True)
     with TemporaryDirectory(dir=into, prefix=".ha-web-") as stage:
         for one in members:
-            if one.isfile() and changes.holder(one.name, due.paths) and ".." not in one.name.split("/"):
+            wanted = one.isfile() and changes.holder(one.name, due.paths) and ".." not in one.name.split("/")
+            if wanted and (content := members.extractfile(one)):
                 Path(stage, one.name).parent.mkdir(parents=True, exist_ok=True)
                 with Path(stage, one.name).open("wb") as file:
-                    shutil.copyfileobj(members.extractfile(one), file)  # type: ignore[misc]
+                    shutil.copyfileobj(content, file)
         for path in due.paths:
             remove(into / path)
             if os.path.exists(f"{stage}/{path}"):

@@ -114,7 +114,8 @@ def _from_source(
     has = {name for one in seen.values() for name in one["has"]}
     # Changes are compared with the source's files, unless they were made to these.
     known = {live.source} if live.paths and policy != "discard" else has
-    php = min((one["php"] for one in seen.values() if one.get("php")), key=lambda x: [*map(int, x.split("."))], default="")
+    versions = [one["php"] for one in seen.values() if one.get("php")]
+    php = min(versions, key=lambda one: [*map(int, one.split("."))], default="")
     packed = pack(application, folder, Target(php, frozenset(known), check))
     kept, words = dashboard.carried_over(application, live, packed, policy)
     made = replace(last, notes=[f"{last.name}: {one}" for one in (*packed.notes, *words)])

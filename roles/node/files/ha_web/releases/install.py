@@ -113,14 +113,15 @@ class _Servers:
 
     def join(self, application: Application, heard: Collection[str]) -> dict[str, Any]:
         """Return the state of the application."""
-        host, states = self._settings.host, {}
-        for name in sorted({host, *heard}):
+        states: dict[str, dict[str, Any]] = {}
+        for name in sorted({self._settings.host, *heard}):
             with suppress(OSError):
                 self._lines[name] = call(self._settings, name)
                 states |= self._ask([name], "join", name=application.name)
         for name in [name for name, one in states.items() if "absent" in one]:
             self._drop(name, states.pop(name)["absent"])
-        newest = max(states.values(), key=lambda one: one["serial"], default={})
+        self._require_majority()
+        newest = max(states.values(), key=lambda one: one["serial"])
         for name, one in states.items():
             if one["release"] != newest["release"]:
                 self._drop(name, "has not caught up with the last release")
