@@ -43,6 +43,7 @@ class Sandbox:
         self._user = (_NOBODY, _NOBODY) if self._as_root else (os.geteuid(), os.getegid())
         for folder in (self.home, room / "tmp"):
             folder.mkdir()
+        work.chmod(0o755)
         self._write("passwd", f"build:x:{self._user[0]}:{self._user[1]}::{HOME}:/bin/sh\n")
         self._write("group", f"build:x:{self._user[1]}:\n")
 

@@ -10,6 +10,7 @@ import os
 import shutil
 import subprocess
 import tarfile
+import time
 from collections.abc import Iterator
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -136,6 +137,7 @@ def test_build_sees_nothing_of_the_controller(user: int) -> None:
             os.environ["HOME"] = os.getcwd()
             os.setgid(user)
             os.setuid(user)
+        os.umask(0o077)
         look_around()
 
     process = multiprocessing.get_context("fork").Process(target=as_user)
@@ -194,10 +196,30 @@ def test_slow_build_shows_progress_and_is_stopped(monkeypatch: pytest.MonkeyPatc
     assert " s: fetching ${TOKEN}\n" in capfd.readouterr().err
 
 
+def runs(word: bytes) -> bool:
+    return word in subprocess.run("cat /proc/[0-9]*/cmdline", shell=True, capture_output=True, check=False).stdout
+
+
 def test_no_process_outlives_it() -> None:
-    built("setsid sleep 4711.25 &")
-    lines = subprocess.run("cat /proc/[0-9]*/cmdline", shell=True, capture_output=True, check=False).stdout
-    assert b"4711.25" not in lines
+    built("setsid sleep 471.25 &")
+    assert not runs(b"471.25")
+
+
+def test_it_ends_with_a_controller_that_is_killed() -> None:
+    def wait_until(running: bool) -> None:
+        end = time.monotonic() + 60
+        while runs(b"471.75") != running:
+            assert time.monotonic() < end
+            time.sleep(0.05)
+
+    process = multiprocessing.get_context("fork").Process(target=built, args=["setsid sleep 471.75 & wait"])
+    process.start()
+    try:
+        wait_until(running=True)
+    finally:
+        process.kill()
+        process.join()
+    wait_until(running=False)
 
 
 def test_full_disk_stops_it(monkeypatch: pytest.MonkeyPatch) -> None:
