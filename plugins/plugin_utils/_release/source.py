@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import hashlib
+import json
 import os
 import re
 import tarfile
@@ -53,7 +54,10 @@ _ANY = Target()
 
 
 def pack(application: Application, into: Path, target: Target = _ANY) -> Packed:
-    """Read all of the source, and write the archive into a folder. Raise ReleaseError if it is no release."""
+    """Read all of the source, and write the archive into a folder. Raise ReleaseError if it is no release.
+
+    The folder above that one is of this run of Ansible, and remembers its builds.
+    """
     try:
         with TemporaryDirectory(dir=into) as work:
             if application.build:
@@ -76,12 +80,19 @@ def _built(application: Application, room: Path, into: Path, target: Target) -> 
     name = _name(application, build.identity(application, checkout.commit, target.php))
     if name in target.kept:
         return Packed(name, None, 0)
+    # A first site plans twice: before it changes any host, and when it comes to the applications.
+    record = into.resolve().parent / f"built-{application.name}-{name}.json"
+    if record.exists():
+        archive, size, said = json.loads(record.read_bytes())
+        return Packed(name, Path(archive), size, tuple(said))
     sandbox = build.prepare(application, checkout, room, target.php)
     if target.check:
         return Packed(name, None, 0, (f"commit {checkout.commit[:8]} would be built. Check mode does not try that.",))
     notes = build.run(application, checkout, sandbox)
     packed = _pack(application, checkout.folder, into, target)
-    return packed._replace(name=name, notes=(*notes, *packed.notes))
+    packed = packed._replace(name=name, notes=(*notes, *packed.notes))
+    record.write_text(json.dumps([str(packed.archive), packed.room, packed.notes]), encoding="ascii")
+    return packed
 
 
 def _check_out(application: Application, work: Path) -> git.Checkout:

@@ -46,7 +46,9 @@ def commit(files: dict[str, Any]) -> None:
     subprocess.run(["sh", "-ec", script], cwd="shop", check=True)
 
 
-def built(command: str, target: Target = TARGET, **keys: Any) -> Packed:
+def built(command: str, target: Target = TARGET, same_run: bool = False, **keys: Any) -> Packed:
+    for record in () if same_run else Path().glob("built-*"):
+        record.unlink()
     return pack(Application("app", "", "", "shop", "HEAD", command, public="public", **keys), Path("out"), target)
 
 
@@ -97,6 +99,13 @@ def test_name_is_of_what_goes_in() -> None:
     others = [built(f"{command} "), built(command, build_env={"VITE_KEY": "a"}), built(command, Target("8.4.1"))]
     commit({"more": ""})
     assert len({one.name for one in [first, *others, built(command)]}) == 5
+
+
+def test_one_run_builds_once() -> None:
+    command = "head -c 9 /dev/urandom | base64 >random; touch public/a.sql"
+    files = content(first := built(command))
+    again = built(command, same_run=True)
+    assert (again, content(again), len(again.notes)) == (first, files, 1)
 
 
 def test_nothing_runs_in_check_mode_or_for_a_kept_release() -> None:
