@@ -10,12 +10,16 @@ from __future__ import annotations
 import http.client
 import os
 import shutil
+import socket
+import zlib
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing, contextmanager
 from pathlib import Path
 from typing import NamedTuple
 
 import pytest
+from ansible_collections.lvs.ha_web.plugins.module_utils._application import php
+from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application
 from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs.layout import local_copy
 from ansible_collections.lvs.ha_web.plugins.module_utils._track_paths import share_away
 from web_daemons import FILES, daemon, php_fpm, web_servers
@@ -30,6 +34,15 @@ STATIC = (
     *("lib/a.css", "lib/a b%20ü?.css", "lib/secret/a.css", "lib/friends.css", "replaced.css", "a.yml.css"),
     *("a.yml", "lib/in/B.YML", "lib/node_modules/a/b.js"),
 )
+TYPES = {
+    **{"mjs": "text/javascript", "wasm": "application/wasm", "webmanifest": "application/manifest+json"},
+    **{"avif": "image/avif", "webp": "image/webp", "woff2": "font/woff2", "ttf": "font/ttf", "vtt": "text/vtt"},
+}
+# It tells whether the cache is full, and whether it has all of this release.
+FILL = """<?php
+foreach (glob(__DIR__ . '/large/*') as $script) { include $script; }
+echo json_encode([opcache_get_status(false)['cache_full'], opcache_is_script_cached($script)]);
+"""
 RELEASE = {
     **{f"{name}.php": PAGE for name in SCRIPTS},
     **dict.fromkeys(STATIC, "a file"),
@@ -39,10 +52,29 @@ RELEASE = {
 set_error_handler(fn ($level, $text) => throw new ErrorException($text));
 echo opcache_invalidate(__FILE__, true) ? 'forgotten' : 'kept';
 """,
+    "download.php": """<?php
+header('Content-Type: ' . ($_GET['type'] ?? 'application/zip'));
+header('Content-Length: 200000');
+isset($_GET['header']) && header($_GET['header']);
+echo str_repeat('x', $_GET['sent'] ?? 200000);
+""",
+    # It goes on when the test has read the first event.
+    "events.php": """<?php
+header("Content-Type: $_GET[type]");
+isset($_GET['header']) && header($_GET['header']);
+while (@ob_end_flush());
+echo "data: 1\\n";
+flush();
+while (file_exists('/srv/sites/paused')) { usleep(20000); }
+echo "data: 2\\n";
+""",
+    **{f"lib/a.{extension}": "a file" * 10 for extension in TYPES},
 }
 UPLOADS = {
     **dict.fromkeys(["a.png", "paid/a.png", "in/my-ID.png", "a.yml", "cache/a.html", "guarded/a.png"], "an upload"),
     "x.php": PAGE,
+    **{"webp/a.jpg": "the original", "webp/a.jpg.webp": "the copy"},
+    "webp/.htaccess": "RewriteEngine On\nRewriteCond %{HTTP_ACCEPT} webp\nRewriteRule (.+) $1.webp\nAddType a/b .c",
     "guarded/.htaccess": "RewriteEngine On\nRewriteRule . - [F]",
 }
 
@@ -213,3 +245,87 @@ def test_hold_goes_by_both_ends(path):
 def test_application_may_have_its_scripts_forgotten():
     assert ask("/opcache.php")[:2] == (200, "forgotten")
     assert "restrict_api" in ask("/opcache.php", "plain").text
+
+
+@pytest.mark.parametrize("site", ["net", "plain"])
+@pytest.mark.parametrize("query", ["", "type=text/html&header=Content-Disposition:attachment"])
+def test_download_has_its_length_and_a_short_one_is_broken(site, query):
+    whole = ask(f"/download.php?{query}", site, Cookie="a=b")
+    assert (whole.headers["Content-Length"], len(whole.text)) == ("200000", 200000)
+    for more in ({}, {"Accept-Encoding": "gzip"}):
+        with pytest.raises(http.client.IncompleteRead):
+            ask(f"/download.php?{query}&sent=100000", site, **more)
+
+
+@pytest.mark.parametrize("query", ["", "header=Connection:keep-alive"])
+def test_what_exceeds_a_length_is_no_answer_to_the_next_request(query):
+    request = f"GET /download.php?sent=200100&{query} HTTP/1.1\r\nHost: plain.test\r\n\r\n"
+    with socket.create_connection(("127.0.0.1", 8080), 30) as apache, apache.makefile("rb") as answers:
+        apache.sendall(2 * request.encode())
+        assert answers.read().count(b"HTTP/1.1 200") == 1
+
+
+def test_page_is_whole_whatever_length_it_claims_and_keeps_its_connection():
+    with closing(http.client.HTTPConnection("127.0.0.1", 8080, timeout=30)) as apache:
+        apache.request("GET", "/download.php?type=text/html&sent=200100", headers={"Host": "plain.test"})
+        page = apache.getresponse()
+        assert (len(page.read()), page.will_close) == (200100, False)
+
+
+@pytest.mark.parametrize("site", ["net", "plain"])
+@pytest.mark.parametrize("query", ["type=text/event-stream", "type=text/html&header=X-Accel-Buffering:no"])
+def test_events_arrive_while_their_script_runs(site, query):
+    accepted = {"Accept": "text/event-stream", "Accept-Encoding": "gzip"}
+    put(SHARE / "paused", "")
+    with ExitStack() as stack:
+        stack.callback((SHARE / "paused").unlink, missing_ok=True)
+        # The second would wait for the cache's lock, for longer than this.
+        streams = [stack.enter_context(asked(f"/events.php?{query}", site, timeout=8, **accepted)) for _ in range(2)]
+        readers = [lines(one) for one in streams]
+        assert [next(one) for one in readers] == [b"data: 1\n"] * 2
+        (SHARE / "paused").unlink()
+        assert [b"".join(one) for one in readers] == [b"data: 2\n"] * 2
+
+
+def lines(response):
+    """Yield what arrives, unpacked."""
+    unpack = zlib.decompressobj(31).decompress if response.getheader("Content-Encoding") else bytes
+    return filter(None, map(unpack, iter(response.read1, b"")))
+
+
+@pytest.mark.parametrize("extension", TYPES)
+@pytest.mark.parametrize("folder", ["/lib", "/two/lib"])
+def test_types(folder, extension):
+    assert ask(f"{folder}/a.{extension}").headers["Content-Type"] == TYPES[extension]
+
+
+def test_modules_are_compressed():
+    with asked("/lib/a.mjs", **{"Accept-Encoding": "gzip"}) as response:
+        assert response.getheader("Content-Encoding") == "gzip"
+
+
+def test_rules_for_webp_are_ignored_in_silence():
+    log = Path("/var/log/apache2/error.log")
+    before = log.read_bytes()
+    assert ask("/up/webp/a.jpg", Accept="image/webp")[:2] == (200, "the original")
+    assert log.read_bytes() == before
+
+
+def test_two_releases_that_fill_the_opcache_do_so_until_the_old_one_is_forgotten():
+    """Each has 70 MiB of scripts, as a shop does."""
+    net = Application("net", str(HOMES / "net"), "", user="www-data")
+    mark, seen = Path(net.current, ".ha-web-release"), []
+    for release in map(net.folder, "23"):
+        for number in range(1750):
+            script = Path(release, f"large/{number}.php")
+            put(script, f"<?php return '{number}{'x' * (40 << 10)}';")
+            # Newer ones are not cached.
+            os.utime(script, (1, 1))
+        for folder in (release, net.current):
+            put(Path(folder, "fill.php"), FILL)
+        mark.write_text(release)
+        seen.append(ask("/fill.php", Cookie="a=b").text)
+    php.forget(net, [net.folder("2")])
+    seen.append(ask("/fill.php", Cookie="a=b").text)
+    mark.write_text(net.folder("1"))
+    assert seen == ["[false,true]", "[true,false]", "[false,true]"]

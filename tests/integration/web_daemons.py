@@ -43,7 +43,9 @@ def php_fpm(options: str = "", file: str = "php-fpm.conf") -> AbstractContextMan
 @contextmanager
 def web_servers(inventory: str) -> Iterator[None]:
     files = FILES / inventory
-    apache = f". /etc/apache2/envvars; mkdir -p $APACHE_RUN_DIR; exec apache2 -D FOREGROUND -f {files}-apache2.conf"
+    # With the arguments of the role's drop-in.
+    options = f"-e error -D FOREGROUND -f {files}-apache2.conf"
+    apache = f". /etc/apache2/envvars; mkdir -p $APACHE_RUN_DIR; exec apache2 {options}"
     nginx = f"exec nginx -g 'daemon off;' -c {files}-nginx.conf"
     with daemon(apache, ("127.0.0.1", 8080)), daemon(nginx, ("127.0.0.1", 80)):
         yield

@@ -80,6 +80,9 @@ def merged(kind: Mapping[str, Any], given: Mapping[str, Any]) -> dict[str, Any]:
         usual = values.get(key)
         if key in _ADDED and isinstance(one, list) and isinstance(usual, list):
             values[key] = [*(item for item in usual if item not in one), *one]
+        elif key == "rewrites" and isinstance(one, list) and isinstance(usual, list):
+            # The first that fits is applied.
+            values[key] = [*one, *usual]
         elif key in _MERGED and isinstance(one, dict) and isinstance(usual, dict):
             values[key] = {**usual, **one}
         elif key in _NAMED and isinstance(one, list) and isinstance(usual, list):

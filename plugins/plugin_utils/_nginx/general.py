@@ -30,6 +30,17 @@ _SIZES = {
     r"proxy_headers_hash_bucket_size": ["proxy_headers_hash_bucket_size 256;"],
     r"variables_hash_bucket_size": ["variables_hash_bucket_size 256;"],
 }
+# What nginx's own list lacks. With nosniff, browsers refuse a script or a manifest of another type.
+_TYPES = {
+    **{"text/javascript": "mjs cjs", "application/manifest+json": "webmanifest", "application/json": "map"},
+    **{"font/ttf": "ttf", "font/otf": "otf", "image/jxl": "jxl", "image/heic": "heic", "image/apng": "apng"},
+    **{"audio/ogg": "oga opus", "audio/flac": "flac", "audio/wav": "wav", "text/vtt": "vtt"},
+    **{"text/calendar": "ics", "text/csv": "csv", "model/gltf-binary": "glb", "model/gltf+json": "gltf"},
+}
+_COMPRESSED = (
+    *("text/css", "text/plain", "text/javascript", "application/javascript", "application/json", "image/svg+xml"),
+    *("application/manifest+json", "application/wasm"),
+)
 _LOG = "/var/log/nginx/access.log"
 _LOG_FORMATS = {
     "json": """\
@@ -86,6 +97,7 @@ def general(declared: Declaration, zones: list[str]) -> Iterator[str]:
 
 
 def _basics(raw: str) -> Iterator[str]:
+    yield from block("types", *(f"{kind} {extensions};" for kind, extensions in _TYPES.items()))
     yield "include /etc/nginx/mime.types;"
     yield "default_type application/octet-stream;"
     yield "server_tokens off;"
@@ -112,7 +124,7 @@ def _timeouts(times: Mapping[str, str]) -> Iterator[str]:
 def _files(values: Mapping[str, Any]) -> Iterator[str]:
     yield "gzip on;" if values["gzip"] else "gzip off;"
     yield "gzip_vary on;"
-    yield "gzip_types text/css text/plain application/javascript application/json image/svg+xml;"
+    yield f"gzip_types {' '.join(_COMPRESSED)};"
     if values["gzip_static"]:
         yield "gzip_static on;"
     yield "etag on;" if values["etag"] else "etag off;"

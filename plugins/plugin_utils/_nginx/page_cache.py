@@ -63,6 +63,7 @@ def maps(served: Sequence[Served]) -> Iterator[str]:
         r'"~^HIT:|^\w+:0::(?!0$)" 1;',
         "default 0;",
     )
+    yield 'map $http_accept $event_stream { "~*^text/event-stream" 1; }'
     yield 'map "" $cache_ticket { default ""; }'
     yield 'map "" $passed_cookies { default $http_cookie; }'
     yield 'map $request_uri $request_path { "~^(?<before_query>[^?]*)" $before_query; }'
@@ -166,7 +167,7 @@ def _query_maps(application: Application) -> Iterator[str]:
 
 def _personal(application: Application) -> list[str]:
     login = variable(application, "login" if application.login_cookies else "cookies")
-    return ["$http_authorization", variable(application, "uncached"), BELOW_HTACCESS, login]
+    return ["$http_authorization", "$event_stream", variable(application, "uncached"), BELOW_HTACCESS, login]
 
 
 def _varying(application: Application) -> list[str]:

@@ -53,13 +53,15 @@ def configure(
     packages = _packages(values["extensions"], version, store)
     problems += unknown_packages(packages, available, version)
     problems += users.conflicts(role["pools"], role.variable("apache_virtual_hosts"), role.applications)
-    trusted = len({pool.user for pool in pools}) == 1 and not _has_admin_path(role)
+    trusted = len({pool.user for pool in pools}) == 1 and not _of_eaccelerator(role, "allowed_admin_path")
     return {
         "errors": _errors(filter(role.defines, OBSOLETE), problems),
         # msmtp is in every Debian.
         "packages": [*packages, "msmtp"] if role.defines("ha_web_mail_relay") else packages,
         "settings": values["settings"],
         "opcache_mib": opcache,
+        # They are taken from that memory, which the inventory may make smaller.
+        "strings_mib": 16 if _sizes_opcache(role) else opcache // 8,
         "store": store,
         "session_folder": DATABASE_SESSIONS,
         "session_scripts": list(database_sessions.scripts(role, values, in_database)),
@@ -155,9 +157,14 @@ def _with_former_users(role: Role) -> list[Application]:
     return [*role.applications, *(replace(declared[x["application"]], user=x["user"], uid=x["uid"]) for x in former)]
 
 
-def _has_admin_path(role: Role) -> bool:
+def _of_eaccelerator(role: Role, name: str) -> Any:
     settings = role.variable("eaccelerator_settings")
-    return isinstance(settings, dict) and bool(settings.get("allowed_admin_path"))
+    return settings.get(name) if isinstance(settings, dict) else None
+
+
+def _sizes_opcache(role: Role) -> bool:
+    own = isinstance(role["settings"], dict) and "opcache.memory_consumption" in role["settings"]
+    return own or bool(whole(_of_eaccelerator(role, "shm_size")))
 
 
 def _release_settings(application: Application, trusted: bool) -> dict[str, Any]:

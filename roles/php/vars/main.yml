@@ -100,8 +100,7 @@ __php_settings:
   session.cookie_samesite: Lax
   opcache.enable: true
   opcache.memory_consumption: "{{ __php_config.opcache_mib }}"
-  # It is taken from that memory, which the inventory may make smaller: so it does not grow.
-  opcache.interned_strings_buffer: 16
+  opcache.interned_strings_buffer: "{{ __php_config.strings_mib }}"
   opcache.max_accelerated_files: "{{ __php_config.opcache_mib // 128 * 10000 }}"
   opcache.revalidate_path: true
   realpath_cache_ttl: 2

@@ -75,6 +75,36 @@ def test_workers_and_opcache_fit_the_host(hardware, node, users, workers, opcach
     assert ([pool["max_children"] for pool in php["pools"]], php["opcache_mib"]) == (workers, opcache)
 
 
+@pytest.mark.parametrize(
+    ("variables", "strings"),
+    [
+        ({}, 32),
+        ({"php_settings": {"opcache.memory_consumption": 32}}, 16),
+        ({"eaccelerator_settings": {"shm_size": 32}}, 16),
+    ],
+)
+def test_interned_strings_grow_only_with_our_size(variables, strings) -> None:
+    two = [{**SHOP, "name": name, "server_names": f"{name}.test"} for name in "ab"]
+    php = configure(role("php", ha_web_applications=two, php_sessions={}, **variables), hardware=["2", "3900"])
+    assert php["strings_mib"] == strings
+
+
+@pytest.mark.parametrize(
+    ("keys", "variables", "allowed"),
+    [
+        ({}, {}, True),
+        ({"opcache_api": False}, {}, False),
+        ({"user": True}, {}, False),
+        ({"user": True, "opcache_api": True}, {}, True),
+        ({}, {"eaccelerator_settings": {"allowed_admin_path": "/srv/admin"}}, False),
+    ],
+)
+def test_who_may_call_the_functions_of_opcache(keys, variables, allowed) -> None:
+    php = configure(role("php", ha_web_applications=[{**SHOP, **keys}], php_sessions={}, **variables))
+    [settings] = php["releases"].values()
+    assert ("opcache.restrict_api" in settings) is allowed
+
+
 def test_declared_workers_stay_and_count() -> None:
     pools = [{"name": "a", "max_children": 4}, {"name": "b", "max_spare_servers": 12}, {"name": "c"}]
     php = configure(role("php", php_pools=pools), hardware=["8", "2048"])
