@@ -29,6 +29,10 @@ BRICK = Path(local_copy(str(SHARE)))
 LOCK = ["/run/ha-web-cache-lock/ask.sock", "/run/ha-web-cache-lock/log.sock"]
 FRIEND, STRANGER = "127.0.0.2", "127.0.0.3"
 PAGE = '<?php echo trim(urldecode("$_SERVER[SCRIPT_NAME] $_SERVER[REQUEST_URI] " . http_build_query($_GET)));'
+# It applies with allow_override.
+FRONT_CONTROLLER = "RewriteEngine On\nRewriteBase /\n{0} !-f\n{0} !-d\nRewriteRule . /index.php [L]".format(
+    "RewriteCond %{REQUEST_FILENAME}"
+)
 SCRIPTS = ("index", "item", "cart", "login", "admin/index", "admin/friends", "guarded/index", "views/a.blade")
 STATIC = (
     *("lib/a.css", "lib/a b%20ü?.css", "lib/secret/a.css", "lib/friends.css", "replaced.css", "a.yml.css"),
@@ -97,6 +101,7 @@ def servers(request, tmp_path_factory):
         release = HOMES / name / "releases/1"
         for path, text in {**RELEASE, ".ha-web-release": str(release)}.items():
             put(release / path, text)
+        put(release / ".htaccess", FRONT_CONTROLLER)
         (HOMES / name / "current").symlink_to(release)
     (HOMES / "net/current/up").symlink_to(SHARE)
     for path, text in UPLOADS.items():
@@ -174,10 +179,13 @@ def test_what_no_pattern_means_is_served(site, path):
         ("/up/paid/a.png", 200, "/item.php /up/paid/a.png id=a.png"),
         ("/replaced.css", 200, "/index.php /replaced.css"),
         ("/loop", 200, "/index.php /loop"),
+        ("/health", 200, "ok"),
+        ("/routed/login.php", 200, "a route"),
     ],
 )
 def test_rewrites(path, status, text):
-    assert ask(path)[:2] == (status, text)
+    answer = ask(path)
+    assert (answer.status, answer.text.strip()) == (status, text)
 
 
 @pytest.mark.parametrize(
@@ -193,7 +201,8 @@ def test_what_is_closed_stays_closed_at_both_ends_of_a_rewrite(path):
 
 @pytest.mark.parametrize(
     "path",
-    ["/two/admin/friends.php", "/two/lib/friends.css", "/friends/login.php", "/page/friends/a", "/two/guarded/"],
+    ["/two/admin/friends.php", "/two/lib/friends.css", "/friends/login.php", "/page/friends/a"]
+    + ["/two/guarded/", "/two/guarded/a-page"],
 )
 def test_access_holds_at_both_ends_and_past_the_cache(path):
     assert [ask(path, source=one).status for one in (FRIEND, FRIEND, STRANGER)] == [200, 200, 403]

@@ -80,6 +80,19 @@ def test_page_that_a_plugin_withholds_is_not_stored(cluster: Cluster) -> None:
             cluster.run(node, f"rm -f {plugin}")
 
 
+def test_no_page_is_stored_under_a_plugin_that_goes_by_address(cluster: Cluster) -> None:
+    plugin = "/srv/applications/blog/current/wp-content/mu-plugins/restricted-site-access.php"
+    stranger = Visitor(cluster, f"https://{NAME}")
+    try:
+        for node in cluster.web:
+            cluster.run(node, f"echo '<?php' >{plugin}")
+        stranger.everywhere("/?office=1")
+        assert {(one.status, one.headers["x-cache"]) for one in stranger.everywhere("/?office=1")} == {(200, "MISS")}
+    finally:
+        for node in cluster.web:
+            cluster.run(node, f"rm -f {plugin}")
+
+
 def test_editors_wait_at_the_gate_and_readers_do_not(cluster: Cluster) -> None:
     """A release is too short to be sure of it. Who writes to a pipe waits until somebody has come to read."""
     gate = "/run/ha-web-gates/blog.gate"

@@ -46,9 +46,8 @@ _LOGIN = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*")
 _EMAIL = re.compile(r"(?a)\w[\w.+'-]*@[\w-]+(\.[\w-]+)+")
 _LONGEST_NAME = 100
 # Each list becomes one word of nginx.conf, which may have 4,096 characters.
-_LONGEST_LIST = 1000
+_LONGEST_LIST, _LONGEST_PATTERNS = 1000, 2600
 _REF = re.compile(r"\w[\w./+@-]*")
-_GIT = re.compile(r"[a-z+]+://.+|[\w.-]+@[\w.-]+:.+|.+\.git/?")
 # In https://a:1/b@c/d the server is a or c. A guess could send a password to the wrong one.
 TWO_SERVERS = re.compile(r"[a-z+]+://[^/]*:[^/]*/.*@.*")
 TWO_SERVERS_PROBLEM = ("has a / in its password, or an @ in its path.", "Write that / as %2F, or that @ as %40.")
@@ -56,7 +55,7 @@ _DOWNLOAD = re.compile(r"(https?|ftp)://.+\.(zip|tar|tgz|gz|bz2|xz)(\?.*)?")
 
 
 def is_git(application: Application) -> bool:
-    return bool(application.ref or _GIT.fullmatch(application.source))
+    return build.is_repository(application.source, application.ref)
 
 
 def read(problems: Problems, value: Any) -> list[Application]:
@@ -218,8 +217,8 @@ def _urls(entry: Entry, key: str) -> list[str]:
 
 def _private(entry: Entry) -> list[str]:
     listed = entry.words("private", _PRIVATE, "the path of a URL", "Write /data, or '*.yml': * is the only wildcard.")
-    if sum(len(one) for one in listed if "*" in one) > _LONGEST_LIST // 2:
-        entry.problem(f"the patterns of private have more than {_LONGEST_LIST // 2} characters.", "Write fewer.")
+    if sum(len(access.expression(one, "")) for one in listed if "*" in one) > _LONGEST_PATTERNS:
+        entry.problem("the patterns of private are too long for nginx.", "Write fewer: there is room for about 60.")
     return [one.rstrip("/") if one.startswith("*") else f"/{one.strip('/')}" for one in listed]
 
 

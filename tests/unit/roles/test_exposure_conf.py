@@ -207,6 +207,8 @@ SITES = {
         application("net", **NETWORK),
         application("plain", front_controller="/index.php", private=NETWORK["private"], opcache_api=False),
     ],
+    "nginx_sites": [{"name": "net", "routes": [{"path": "/routed", "return": "a route"}]}],
+    "nginx_expires": {"css": "1d"},
 }
 SITES_OVERRIDING = {**SITES, "apache_allow_override": "All"}
 VERIFYING = {"name": "api", "server_names": ["api.test"], "tls": TLS, "raw": ["ssl_verify_client on;"]}
