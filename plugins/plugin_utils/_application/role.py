@@ -8,6 +8,7 @@ import json
 from collections.abc import Iterator, Sequence
 from dataclasses import asdict, replace
 from typing import Any
+from urllib.parse import urlsplit
 
 from ...module_utils._application.model import Application, is_below
 from .._inventory import plain
@@ -15,7 +16,7 @@ from .._php.pools import SHARED_SESSIONS
 from .._role import Role
 from . import users
 from .derived import guarded, placed, session_store, with_database
-from .settings import PURGE, URL
+from .settings import HOST, PURGE, URL
 
 
 def configure(role: Role) -> dict[str, Any]:
@@ -52,6 +53,7 @@ def configured(role: Role, applications: Sequence[Application]) -> list[Applicat
     urls = {name: str(one["url"]) for name, one in role.topology.get("applications", {}).items()}
     found = [placed(one, hosts, pools, mounts) for one in applications]
     found = [replace(x, url=urls[x.name]).filled({URL: urls[x.name]}) if x.name in urls else x for x in found]
+    found = [one.filled({HOST: urlsplit(one.url).netloc}) if one.url else one for one in found]
     found = [one.filled({PURGE: one.purge_file}) for one in found]
     secret = role.variable("__mariadb_secrets", {}).get("secret")
     return [with_database(one, role.topology["database"]["vip"], secret) for one in found] if secret else found

@@ -12,6 +12,7 @@ from .._fields import Entry, quote_name
 
 MARKER = "${HA_WEB_SETTINGS}"
 URL = "HA_WEB_URL"
+HOST = "HA_WEB_HOST"
 PURGE = "HA_WEB_PURGE"
 DATABASE = ("DB_HOST", "DB_NAME", "DB_USER", "DB_PASSWORD")
 NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_]*")
@@ -41,7 +42,7 @@ def written(
         for name, value in values.items():
             if not php and isinstance(value, (list, dict)):
                 entry.problem(f"settings {name} is a list or a mapping, which {path} cannot hold.", "Write a text.")
-            quoted = _php(value) if php else _dotenv(value, [URL, PURGE, *DATABASE, *secrets])
+            quoted = _php(value) if php else _dotenv(value, [URL, HOST, PURGE, *DATABASE, *secrets])
             lines.append(form.replace("{name}", name).replace("{value}", quoted))
         found[path] = files[path].replace(MARKER, "\n".join(lines))
     return found

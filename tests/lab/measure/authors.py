@@ -56,13 +56,16 @@ class Author(Visitor, ABC):
 
 
 class WordPress(Author):
+    """``core`` is the URL path of WordPress' own files."""
+
     OWN_PAGE, GREETING = "/", 'id="wpadminbar"'
+    core = ""
 
     def log_in(self, name: str, password: str) -> None:
-        self.post("/wp-login.php", {"log": name, "pwd": password})
+        self.post(f"{self.core}/wp-login.php", {"log": name, "pwd": password})
 
     def rest(self, route: str, *options: str) -> Any:
-        nonce = self.ask("/wp-admin/admin-ajax.php?action=rest-nonce").text
+        nonce = self.ask(f"{self.core}/wp-admin/admin-ajax.php?action=rest-nonce").text
         return json.loads(self.ask(f"/wp-json/{route}", "--header", f"X-WP-Nonce: {nonce}", *options).text)
 
     def save(self, text: str) -> str:

@@ -32,7 +32,7 @@ def with_applications(value: Any, what: str, declared: Any) -> Any:
         ({"name": ".."}, "Begin it with a letter"),
         ({"server_name": "a"}, "Did you mean server_names?"),
         ({"server_names": ["http://a"]}, "is not a host name"),
-        ({"kind": "drupal"}, "Use one of: php, dokuwiki, laravel, mediawiki, symfony, wordpress"),
+        ({"kind": "joomla"}, "Use one of: php, bedrock, dokuwiki, drupal, laravel, mediawiki"),
         ({"kind": "kinds/none.yml"}, "none.yml cannot be read: No such file"),
         ({"writable": "var", "local": "var/log"}, "var/log is inside var"),
         ({"links": {"a": "/etc"}}, "is not a path inside a release"),

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import shutil
 from pathlib import Path
 from typing import Any
 
@@ -30,6 +31,7 @@ def read(**keys: Any) -> Application:
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
 @pytest.mark.parametrize("kind", kinds.names()[1:])
 def test_a_copy_of_a_kind_is_that_kind(kind: str, encoding: str, tmp_path: Path) -> None:
+    shutil.copytree(kinds.KINDS, tmp_path, dirs_exist_ok=True)
     (tmp_path / "own.yml").write_text((kinds.KINDS / f"{kind}.yml").read_text(), encoding, newline="\r\n")
     keys = {} if kind in ("laravel", "symfony") else {"administrator": ADMINISTRATOR}
     assert read(kind=str(tmp_path / "own.yml"), **keys) == read(kind=kind.upper(), **keys)
@@ -40,6 +42,11 @@ def test_a_copy_of_a_kind_is_that_kind(kind: str, encoding: str, tmp_path: Path)
     ("content", "words"),
     [
         (b"writeable: [a]", "Did you mean writable?"),
+        (b"based_on: ./own.yml", "based on itself"),
+        (b"based_on: wordpres", 'unknown kind "wordpres"'),
+        (b"based_on: none.yml", "none.yml cannot be read"),
+        (b"moved: [a]", "moved"),
+        (b"files: {a.php: {from: b.php}}", "b.php: No such file"),
         (b"- a", "not a mapping"),
         (b"a: 1\n\tb: 2", "line 2 is not YAML"),
         (b"title: \xe4", "not text in UTF-8"),
@@ -53,11 +60,62 @@ def test_a_broken_kind_is_named(content: bytes, words: str, tmp_path: Path) -> N
 
 def test_wordpress_without_an_administrator_is_configured_by_its_owner() -> None:
     one = read(kind="wordpress", public="web")
-    assert list(one.files) == ["wp-content/mu-plugins/ha-web-uploads.php"]
-    assert (one.database, one.install, one.secrets, derived.private(one)) == ("", "", [], [])
+    assert "wp-config.php" not in one.files
+    assert (one.database, one.install, one.secrets, derived.private(one)) == ("", "", [], ["/wp-content/wflogs"])
     assert one.shared == ["web/wp-content/uploads"]
     assert read(kind="wordpress", shared="other").shared == ["other"]
     assert read(kind="wordpress", shared=[]).shared == []
+
+
+def test_a_kind_builds_on_another(tmp_path: Path) -> None:
+    (tmp_path / "agency.yml").write_text("based_on: Drupal\nmoved: {web/: docroot}\nwith_cache: null")
+    (tmp_path / "own.yml").write_text("based_on: agency.yml\nshared: docroot/more\nsettings: {db_prefix: own_}")
+    one = read(kind=str(tmp_path / "own.yml"), administrator=ADMINISTRATOR, cache=True)
+    assert (one.public, one.shared) == ("docroot", ["docroot/sites/default/files", "private", "docroot/more"])
+    assert {path.partition("/")[0] for path in one.files} == {"docroot", "config"}
+    assert not [path for path in one.files if "cache" in path]
+    assert "$settings['db_prefix'] = 'own_';" in one.files["docroot/sites/default/settings.php"]
+
+
+def test_bedrock_has_nothing_in_the_places_of_wordpress() -> None:
+    one = read(kind="bedrock", administrator=ADMINISTRATOR, cache=True)
+    paths = [*one.paths, *one.symlinks.values(), *one.private, *one.hold, *one.uncached, one.installer]
+    assert not [path for path in paths if path.startswith(("wp-", "/wp-admin", "/wp-login")) or "wp-content" in path]
+    assert {".env", "web/app/mu-plugins/ha-web-purge.php"} <= set(one.files)
+
+
+def test_a_network_installs_from_the_dashboard_and_bedrock_does_not() -> None:
+    keys = {"administrator": ADMINISTRATOR, "dashboard_installs": True}
+    assert read(kind="wordpress-multisite", **keys).changeable == read(kind="wordpress", **keys).changeable
+    assert "cannot install from a dashboard" in report_of(
+        short(ha_web_applications=[{**SHOP, **keys, "kind": "bedrock"}])
+    )
+
+
+def test_null_takes_a_file_or_link_of_the_kind_away() -> None:
+    one = read(kind="laravel", files={".env": None}, links={"public/storage": None})
+    assert (one.files, one.symlinks) == ({}, {})
+    assert "wp-content/cache" not in read(kind="wordpress", links={"wp-content/cache": None}).symlinks
+
+
+@pytest.mark.parametrize(
+    ("keys", "linked"),
+    [
+        ({}, ["cache", "updraft"]),
+        ({"shared": "./wp-content/uploads/"}, ["cache", "updraft"]),
+        ({"shared": ["wp-content/uploads", "wp-content/cache"]}, ["updraft"]),
+        ({"local": "wp-content/cache/pages"}, ["updraft"]),
+        ({"files": {"wp-content/updraft/.htaccess": ""}}, ["cache"]),
+        ({"shared": "wp-content"}, []),
+        ({"shared": "other"}, []),
+        ({"shared": []}, []),
+    ],
+)
+def test_folders_of_plugins_need_no_share_and_give_way(keys: dict[str, Any], linked: list[str]) -> None:
+    one = read(kind="wordpress", **keys)
+    found = {name: one.symlinks.get(f"wp-content/{name}") for name in ("cache", "updraft")}
+    assert found == {name: f"wp-content/uploads/.folders/{name}" if name in linked else None for name in found}
+    assert keys or one.shared == ["wp-content/uploads"]
 
 
 def test_folders_add_to_those_of_the_kind_or_take_their_place() -> None:
@@ -103,7 +161,11 @@ def test_address_and_ports(keys: dict[str, Any], variables: dict[str, Any], url:
 
 def test_the_manual_has_every_kind_and_key() -> None:
     page = (REPO / "docs/kinds.md").read_text()
-    assert [one for one in (*kinds.names()[1:], *kinds.OWN_KEYS, *kinds.SECTIONS) if f"`{one}`" not in page] == []
+    assert [
+        one
+        for one in (*kinds.names()[1:], *kinds.OWN_KEYS, *kinds.BASE_KEYS, *kinds.SECTIONS)
+        if f"`{one}`" not in page
+    ] == []
 
 
 def test_what_varies_a_page_adds_to_the_kind() -> None:
@@ -123,7 +185,7 @@ def test_what_nginx_or_apache_could_not_take_is_named(key: str, value: str) -> N
 @pytest.mark.parametrize(
     ("keys", "host", "folders"),
     [
-        ({"kind": "wordpress"}, {"php_pool": "own"}, [("/wp-content/uploads", "shop-wp-content-uploads", "")]),
+        ({"shared": "up"}, {"php_pool": "own"}, [("/up", "shop-up", "")]),
         ({"kind": "laravel"}, {}, [("/storage", "shop-storage-app", "/public")]),
         ({"kind": "dokuwiki", "administrator": ADMINISTRATOR}, {}, []),
         ({"shared": "up", "fast_uploads": "no"}, {}, []),
