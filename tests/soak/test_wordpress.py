@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import html
 import re
+import shlex
 import shutil
 import subprocess
 from collections.abc import Iterator
@@ -82,6 +83,10 @@ def texts(one: WordPress, path: str) -> set[str]:
     return {answer.text for answer in one.everywhere(path)}
 
 
+def sql(site: EditedSite, query: str) -> str:
+    return site.cluster.run("db1", shlex.join(["mariadb", "--skip-column-names", "--execute", query])).strip()
+
+
 def add_site(one: WordPress) -> None:
     form = "/wp-admin/network/site-new.php"
     fields = {"blog[domain]": "two", "blog[title]": "Second", "blog[email]": "editor@example.test"}
@@ -94,7 +99,17 @@ def add_site(one: WordPress) -> None:
 
 @pytest.mark.step
 def test_one_run_installs_all_with_one_share_each(site: EditedSite) -> None:
+    declared = site.variables.pop("ha_web_applications")
+    site.run()
+    # As on the second of three members.
+    counting = (
+        "wsrep_auto_increment_control = OFF, GLOBAL auto_increment_increment = 3, GLOBAL auto_increment_offset = 2"
+    )
+    sql(site, f"SET GLOBAL {counting}")
+    site.variables["ha_web_applications"] = declared
     said = site.run()
+    assert sql(site, "SELECT id FROM folders.wp_site") == "1"
+    assert sql(site, "SELECT id FROM blog.wp_posts WHERE post_name = 'privacy-policy'") == "3"
     assert len(re.findall("status 200, asked from client", said)) == len(KEYS)
     assert not re.findall(r"\[WARNING\]: (?!Deprecation warnings).*", said)
     shares = site.cluster.run("store1", "ls /srv/ha-web/exports").split()
@@ -166,7 +181,7 @@ def test_paths_in_the_database_follow_a_release_and_a_rollback(site: EditedSite)
     link = one.ask("/wp/wp-admin/themes.php").find(r'href="([^"]+action=activate[^"]+stylesheet=second[^"]+)"')
     one.ask(html.unescape(html.unescape(link)))
     stored = "SELECT option_value FROM rock.wp_options WHERE option_name = 'template_root'"
-    assert "/releases/" in site.cluster.run("db1", f'mariadb --execute "{stored}"')
+    assert "/releases/" in sql(site, stored)
     assert texts(one, "/?lab=path") == {"here"}
     (SOURCES / "rock/web/new.txt").write_text("new")
     for book, status in (("deploy", 200), ("rollback", 404)):

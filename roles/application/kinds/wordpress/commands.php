@@ -7,6 +7,16 @@ namespace HaWeb;
 
 PHP_SAPI === 'cli' || exit;
 
+// The installer takes for granted that rows are numbered 1, 2, 3. On Galera they may be 2, 5, 8.
+function number_in_order(string $query): string
+{
+    global $wpdb;
+    if (preg_match("/^INSERT INTO (`$wpdb->base_prefix(posts|users|site)`)/", $query, $table)) {
+        $wpdb->dbh->query("SET insert_id = (SELECT COALESCE(MAX(id), 0) + 1 FROM $table[1])");
+    }
+    return $query;
+}
+
 function install(): void
 {
     if (is_blog_installed() && get_users(['number' => 1])) {
@@ -40,10 +50,6 @@ function install_network(): void
     $made = populate_network(1, getenv('DOMAIN_CURRENT_SITE'), $owner->user_email, $title, '/', $subdomains);
     if (is_wp_error($made) && $made->get_error_code() !== 'no_wildcard_dns') {
         exit($made->get_error_message());
-    }
-    // WordPress takes for granted that the first row gets the number 1. On Galera it need not.
-    foreach ([$wpdb->site => 'id', $wpdb->sitemeta => 'site_id', $wpdb->blogs => 'site_id'] as $table => $column) {
-        $wpdb->query("UPDATE $table SET $column = 1");
     }
     // It has changed the addresses of all posts.
     update_option('permalink_structure', $links);
@@ -139,6 +145,7 @@ if (HA_WEB_COMMAND === 'upgrade') {
 } else {
     // It would request a page of its own, which is not live yet.
     add_filter('pre_http_request', fn () => new \WP_Error());
+    add_filter('query', 'HaWeb\number_in_order');
     install();
     HA_WEB_COMMAND === 'install-network' && install_network();
 }
