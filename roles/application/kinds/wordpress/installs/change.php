@@ -32,11 +32,6 @@ final class Change
     {
         $this->stage = WP_CONTENT_DIR . '/upgrade/.ha-web-' . bin2hex(random_bytes(8));
         add_filter('upgrader_pre_download', [$this, 'download'], PHP_INT_MIN, 3);
-        add_filter('upgrader_pre_install', [$this, 'begin'], PHP_INT_MAX);
-        // WordPress looks for a theme's parent in its files. A plugin's updater may still rename its folder.
-        add_filter('upgrader_post_install', fn ($result, $about) => ($about['type'] ?? '') === 'theme'
-            || isset($about['theme']) ? $this->end($result, $about) : $result, PHP_INT_MIN, 2);
-        add_filter('upgrader_post_install', [$this, 'end'], PHP_INT_MAX, 2);
         add_filter('upgrader_install_package_result', [$this, 'close']);
         add_action('upgrader_process_complete', fn () => $this->updated = false, PHP_INT_MIN);
         add_action('shutdown', [$this, 'shutDown'], PHP_INT_MIN);
@@ -58,10 +53,17 @@ final class Change
     public function download($reply, $package, $upgrader)
     {
         $this->upgrader = $upgrader;
+        // For each package anew: WordPress removes all these filters before it installs a language.
+        add_filter('upgrader_source_selection', [$this, 'begin'], PHP_INT_MAX);
+        // WordPress looks for a theme's parent in its files. A plugin's updater may still rename its folder.
+        remove_filter('upgrader_post_install', [$this, 'end'], PHP_INT_MIN);
+        $when = $upgrader instanceof \Theme_Upgrader ? PHP_INT_MIN : PHP_INT_MAX;
+        add_filter('upgrader_post_install', [$this, 'end'], $when, 2);
         // No request sees half of it, and the first page must be tried with it.
         remove_filter('upgrader_pre_install', [$upgrader, 'deactivate_plugin_before_upgrade']);
         // A release replaces whole folders.
-        $whole = $upgrader instanceof \Core_Upgrader ? preg_replace('/-partial-\d+\.zip/', '-no-content.zip', $package) : $package;
+        $partial = $upgrader instanceof \Core_Upgrader && is_string($package);
+        $whole = $partial ? preg_replace('/-partial-\d+\.zip/', '-no-content.zip', $package) : $package;
         return $whole === $package ? $reply : $upgrader->download_package($whole);
     }
 
@@ -153,7 +155,8 @@ final class Change
         if (!file_exists("$this->stage/$path")) {
             return "without-$name";
         }
-        foreach (is_dir("$this->stage/$path") ? preg_grep('/^style\.css$|\.php$/', scandir("$this->stage/$path")) : [] as $file) {
+        $files = is_dir("$this->stage/$path") ? scandir("$this->stage/$path") : [];
+        foreach (preg_grep('/^style\.css$|\.php$/', $files) as $file) {
             $about = get_file_data("$this->stage/$path/$file", ['Plugin Name', 'Theme Name', 'Version']);
             if ($about[0] || $about[1]) {
                 return "$name-$about[2]";
