@@ -14,13 +14,13 @@ from contextlib import contextmanager
 import pytest
 from lab import dashboard_packages as packages
 from lab.dashboard import DashboardSite
-from lab.faults.hosts import RECOVERS_S, wait_until_whole
+from lab.faults.hosts import wait_until_whole
 from lab.report import wait_for
 
 HOME = "/srv/applications/blog"
 CURL = "curl --silent --max-time 90 --header 'Host: blog.example.test' --write-out ' <%{http_code}>'"
 OFF = "host3"
-PARTS = 200
+PARTS, RECOVERS_S = 200, 180
 
 
 def plugin(version, **more):

@@ -84,14 +84,17 @@ class Folders:
             self.require([application.mounts[SHARED_FILES]])
             with acting_as(self.user()):
                 writable.copy_if_missing(shipped, Path(application.mounts[SHARED_FILES], path))
-        wanted = path in self._on_this_server(release) or (with_shares and path in application.mounts)
-        if not wanted or shipped.is_symlink() or not shipped.is_dir():
+        # A link may lead into a shared folder.
+        target = application.symlinks.get(path, path)
+        tops = [*self._on_this_server(release), *(application.mounts if with_shares else ())]
+        top = next((one for one in tops if is_below(target, one)), "")
+        if not top or shipped.is_symlink() or not shipped.is_dir():
             return
-        folder = application.links_in(release)[path]
-        self.require([folder])
+        self.require([application.links_in(release)[top]])
+        folder = application.links_in(release)[top] + target.removeprefix(top)
         moved = any(move.new == folder for move in self._pending())
         with acting_as(self.user()):
-            if moved or writable.is_unused(folder):
+            if moved or not os.path.lexists(folder) or writable.is_unused(folder):
                 writable.copy(str(shipped), folder, update=False)
 
     def begin(self, moves: Sequence[Move]) -> bool:

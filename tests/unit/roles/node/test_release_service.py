@@ -39,11 +39,13 @@ class Services(Servers):
         with socket.create_server((HOSTS["a"], 0)) as free:
             self.port = free.getsockname()[1]
 
-    def start(self, host: str, key: str = "k", serving: bool = True) -> None:
+    def start(self, host: str, key: str = "k", boots: bool = False) -> None:
         own = f"{self.folder}/{host}"
         settings = {"host": host, "hosts": HOSTS, "key": key, "port": self.port, "homes": own}
         settings |= {name: f"{own}.{name}" for name in ("socket", "peers", "unhealthy")}
-        Path(f"{own}.json").write_text(json.dumps({**settings, "serving": "/" if serving else f"{own}.none"}))
+        Path(f"{own}.json").write_text(json.dumps(settings))
+        if boots:
+            Path(f"{own}.unhealthy").touch()
         Path(f"{own}.socket").unlink(missing_ok=True)
         environment = {**os.environ, "PYTHONPATH": os.pathsep.join(sys.path)}
         with open(f"{own}.log", "ab") as log:
@@ -184,7 +186,7 @@ def test_server_that_was_off_catches_up_and_can_roll_back(site: Services, monkey
     site.run("new", "2", "ab")
     for host in "ab":
         maintenance.switch(site.application(host), "Back at ten.", 5)
-    site.start("c", serving=False)
+    site.start("c", boots=True)
     assert site.is_out("c") or site.read(hosts="c") == "2"
     site.catches_up("c")
     assert (site.plugins(), site.read(hosts="c")) == ({"new": "1"}, "2")
@@ -254,7 +256,7 @@ def test_server_that_dies_in_the_middle_leaves_one_release(site: Services, dying
         site.stop(dying)
         waits.unlink()
         asked.result()
-    site.start(dying, serving=False)
+    site.start(dying, boots=True)
     site.catches_up(dying, "c")
     assert site.plugins() == ({"old": "1"} if dying == "a" else {"old": "1", "new": "1"})
     assert not site.install("next", "1", "c")

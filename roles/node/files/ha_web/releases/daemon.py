@@ -19,7 +19,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._application.service im
 
 from ..systemd import Notifier
 from . import install, member
-from .follow import Outcome, follow, leave_pool
+from .follow import Outcome, follow
 from .heartbeats import Heartbeats
 from .line import Line
 from .settings import Settings, load
@@ -28,6 +28,8 @@ _EVERY_S, _AGAIN_S = 1, 15
 # After a boot: how long it waits for the last server, and for the one that makes a majority.
 _ALL_S, _MAJORITY_S = 3, 15
 _MOST_CHILDREN = 16
+# From the priority of its unit to that of PHP's workers.
+_NICER = 10
 _IP_FREEBIND = 15
 
 
@@ -57,9 +59,8 @@ class Daemon:
         self._is_behind = False
         self._compared: object = None
         self._due = self._beat = 0.0
-        self._boot = None if os.path.exists(settings.serving) else time.monotonic()
-        if self._boot is not None and len(settings.hosts) > 1:
-            leave_pool(settings)
+        # At a boot its unit has taken the server out of the pool.
+        self._boot = time.monotonic() if os.path.exists(settings.unhealthy) else None
 
     def turn(self) -> None:
         if time.monotonic() >= self._beat:
@@ -121,6 +122,7 @@ class Daemon:
             return child
         status = 1
         try:
+            os.nice(_NICER)
             for one in (self._udp, self._servers, self._dashboards):
                 one.close()
             status = work() or 0
@@ -140,6 +142,5 @@ def main(file: str = SETTINGS) -> NoReturn:
     os.umask(0o022)
     notifier, daemon = Notifier(), Daemon(load(file))
     while True:
-        notifier.ready("listening")
         notifier.alive()
         daemon.turn()

@@ -36,11 +36,6 @@ class Outcome(IntEnum):
     BEHIND = 3
 
 
-def leave_pool(settings: Settings) -> None:
-    make_folder(os.path.dirname(settings.unhealthy))
-    Path(settings.unhealthy).touch()
-
-
 def follow(settings: Settings, peers: Iterable[str]) -> Outcome:
     found = {(peer, one.name): one for peer in peers for one in declared.applications(settings.homes)}
     outcomes = {key: _compare(settings, key[0], one) for key, one in found.items()}
@@ -85,7 +80,8 @@ def _catch_up(settings: Settings, peer: str, line: Line, application: Applicatio
     if own["serial"] >= other["serial"]:
         return
     if release != own["release"] and (not other["out"] or settings.host > peer):
-        leave_pool(settings)
+        make_folder(os.path.dirname(settings.unhealthy))
+        Path(settings.unhealthy).touch()
     if other["declared"] != own["declared"]:
         raise ReleaseError("the two have other settings for it. Run lvs.ha_web.site --tags application.")
     # A controller that comes late may still take its steps.

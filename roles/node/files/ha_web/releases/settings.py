@@ -24,8 +24,6 @@ class Settings(NamedTuple):
     peers: str = service.PEERS
     homes: str = HOMES
     unhealthy: str = RELEASE_UNHEALTHY
-    # It exists once this server has answered visitors since its boot.
-    serving: str = "/run/nginx.pid"
 
     def application(self, name: str) -> Application:
         for one in declared.applications(self.homes):
