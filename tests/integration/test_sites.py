@@ -201,8 +201,10 @@ def test_what_is_closed_stays_closed_at_both_ends_of_a_rewrite(path):
 
 @pytest.mark.parametrize(
     "path",
-    ["/two/admin/friends.php", "/two/lib/friends.css", "/friends/login.php", "/page/friends/a"]
-    + ["/two/guarded/", "/two/guarded/a-page"],
+    [
+        *("/two/admin/friends.php", "/two/lib/friends.css", "/friends/login.php", "/page/friends/a"),
+        *("/two/guarded/", "/two/guarded/a-page"),
+    ],
 )
 def test_access_holds_at_both_ends_and_past_the_cache(path):
     assert [ask(path, source=one).status for one in (FRIEND, FRIEND, STRANGER)] == [200, 200, 403]
