@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from .._application.model import is_below
 from .._users import WEB_USER
-from .denials import ALL, CLOSES, CLOSES_BELOW, FORBIDS, REWRITES, SCRIPTS
+from .denials import ALL, CLOSES, CLOSES_BELOW, FORBIDS, OF_DRUPAL, REWRITES, SCRIPTS
 from .dumps import DUMPS
 from .search import LINK, UNFINISHED, Folder, Found, search
 
@@ -89,7 +89,9 @@ class Site:
             return "no_php" if self._runs_uploads(url) else ""
         if self._is_settled(target) or (kind == SCRIPTS and not self._runs_scripts(url)):
             return ""
-        if kind in (FORBIDS, REWRITES, CLOSES, CLOSES_BELOW):
+        if kind == OF_DRUPAL and not url and any(path.endswith("*.php") for path in self._access):
+            return ""
+        if kind in (FORBIDS, OF_DRUPAL, REWRITES, CLOSES, CLOSES_BELOW):
             return self._remedy_of_rules(found, closed)
         return self._remedy_of_denial(url, kind)
 

@@ -14,7 +14,10 @@ ALL, SOME, SCRIPTS = "all", "some", "scripts"
 FORBIDS, REWRITES = "forbids", "rewrites"
 # Where PHP can write, Apache closes the folder for such rules: anywhere; only below the top of the uploads.
 CLOSES, CLOSES_BELOW = "closes", "closes_below"
+# What Drupal's own file denies, and its kind too.
+OF_DRUPAL = "of_drupal"
 
+_DRUPAL = (r'<filesmatch "\.(engine|inc|install|', r'rewriterule "/\.|^\.(?!well', 'rewriterule "^(.+/.*|autoload)')
 _NOBODY = re.compile(r"require all denied|deny from all")
 _LETS_IN = re.compile(r"allow from |require (?!all denied)")
 _RESTRICTS = re.compile(r"deny from |require (?!all granted)")
@@ -37,6 +40,8 @@ def denials(text: str) -> set[str]:
             sections = sections[:-1]
         elif line.startswith("<"):
             sections = [*sections[-_DEEPEST:], line]
+        elif any(one.startswith(_DRUPAL) for one in (*sections, line)):
+            found.add(OF_DRUPAL)
         elif _RESTRICTS.match(line):
             found |= _kind(line, [one for one in sections if not one.startswith(_TRANSPARENT)])
         elif _FORBIDS.match(line):

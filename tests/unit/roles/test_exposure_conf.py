@@ -298,6 +298,8 @@ def test_own_location_of_health(health: bool) -> None:
         ("RedirectMatch 403 /x", "forbids"),
         ('<If "true">\nRequire all denied\n</If>', "forbids"),
         ("RewriteRule \\.php$ - [F]", "scripts"),
+        ('<FilesMatch "\\.(engine|inc|install|yml)$">\nRequire all denied\n</FilesMatch>', "of_drupal"),
+        ('RewriteRule "^(.+/.*|autoload)\\.php($|/)" - [F]\nRequire ip 192.0.2.1', "of_drupal some"),
     ],
 )
 def test_what_a_file_denies(text: str, kinds: str) -> None:
@@ -382,3 +384,10 @@ def test_advice_for_a_folder_of_htaccess(override: str, kind: str, words: str) -
     site = Site(asdict(hosts.with_htaccess(host, ["/lib"])), [], [])
     told = "".join(map(str, site.advice([Found("app", "/lib/a", kind)])))
     assert words in told if words else not told
+
+
+@pytest.mark.parametrize(("private", "warned"), [("/core/*/*.php", False), ("/core", True)])
+def test_what_drupal_denies_is_told_unless_patterns_close_it(private: str, warned: bool) -> None:
+    [host] = hosts.read({"virtual_hosts": [{"name": "app"}], "applications": ["app"]})[0]
+    site = Site({**asdict(host), "access": [{"path": private, "allow": [], "adds": True}]}, [], None)
+    assert bool(list(site.advice([Found("app", "", "of_drupal")]))) is warned
