@@ -29,7 +29,10 @@ ln -s /opt/python*/python* /usr/local/bin
 _NO_TESTS_COLLECTED = 5  # pytest's exit code
 # Which ask programs of the distribution; all others the kernel, which is the same.
 _DIFFERENT = ("adopted", "fence", "firewall", "keepalived", "keepalived_globals")
-_ALIKE = ("application", "exposure", "keepalived_urls", "nginx", "page_digest", "php", "proxies", "traffic", "users")
+_ALIKE = (
+    *("application", "exposure", "keepalived_urls", "nginx", "page_digest", "php"),
+    *("proxies", "sites", "traffic", "users"),
+)
 _OF_THE_RELEASE = [f"tests/integration/test_{name}.py" for name in (_DIFFERENT + _ALIKE if SOAK else _DIFFERENT)]
 
 
