@@ -29,8 +29,8 @@ settings:
   config_sync_directory: ../config/sync
 files:
   web/sites/default/settings.php: {from: drupal/settings.php}
-  # The installer wants this folder.
-  config/sync/.keep: ""
+  # The installer wants this folder, and cron this file.
+  config/sync/.htaccess: Require all denied
   web/sites/all/drush/drush.yml: |
     options: {uri: "${HA_WEB_URL}"}
 # Drush would empty a database that has tables. It gets its arguments inside PHP, where no other process sees them.

@@ -7,8 +7,7 @@ revalidate: 2
 upload_size: 64m
 uploads: wp-content/uploads
 # What plugins write: styles and scripts that they join, backups, converted pictures, galleries.
-beside_uploads: [cache, et-cache, litespeed, updraft, ai1wm-backups, wpvividbackups, backups-dup-lite,
-                 uploads-webpc, webp-express, smush-webp, ewww, gallery]
+beside_uploads: [cache, et-cache, litespeed, updraft, uploads-webpc, webp-express, smush-webp, ewww, gallery]
 # Wordfence locks and reads these files for each request.
 local: [wp-content/wflogs]
 private: [/wp-content/wflogs]

@@ -124,7 +124,7 @@ function finish(string $command): void
 define('HA_WEB_COMMAND', $argv[1]);
 define('HA_WEB_CORE', getenv('DOCUMENT_ROOT') . (is_file(getenv('DOCUMENT_ROOT') . '/wp-load.php') ? '' : '/wp'));
 register_shutdown_function(fn () => finish(HA_WEB_COMMAND));
-$_SERVER = ['PHP_SELF' => '/index.php'] + $_SERVER + ['REQUEST_URI' => '/'];
+$_SERVER = ['PHP_SELF' => '/index.php'] + $_SERVER + ['REQUEST_URI' => '/', 'REQUEST_METHOD' => 'GET'];
 if (HA_WEB_COMMAND === 'cron') {
     require HA_WEB_CORE . '/wp-cron.php';
     exit;
