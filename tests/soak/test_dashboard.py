@@ -12,6 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 import pytest
+from lab import backup_server
 from lab import dashboard_packages as packages
 from lab.dashboard import DashboardSite
 from lab.faults.hosts import wait_until_whole
@@ -32,6 +33,7 @@ def site():
     made = DashboardSite(monitor=True)
     packages.plugin("shipped", "1.0").unpack(made.source / "wp-content/plugins")
     with made.nodes():
+        made.variables["ha_web_backup"] = backup_server.start(made.cluster)
         made.deploy()
         made.start_plain_server()
         yield made
@@ -214,6 +216,15 @@ def test_wordpress_updates_itself_by_hand_and_automatically(site, owner):
     )
     wait_for_one_release(site)
     assert shows(site, plugin("1.5").mark)
+
+
+@pytest.mark.step
+def test_backup_has_the_changes(site):
+    site.cluster.run("host2", "ha-web-backup backup")
+    dump = f"ha-web-backup restic dump latest {HOME}/releases/{live(site)}.tar.gz"
+    names = site.cluster.run("host1", f"{dump} | tar --list --gzip").split()
+    assert {".ha-web-changes", packages.ADDED, "wp-content/plugins/one/only-1.5.txt", "index.php"} <= set(names)
+    assert not {packages.REMOVED, "wp-config.php"} & set(names)
 
 
 def test_php_can_neither_write_code_nor_run_uploads(site):

@@ -19,7 +19,7 @@ from .._found.node import exists
 from .._owners import Owner
 from .._shares.mounts import is_mounted
 from .._users import HTTPD_GID, HTTPD_GROUP, WEB_USER, User, acting_as
-from . import account, writable
+from . import account, changes, writable
 from .disk import links_below, run
 from .model import MARK, SHARED_FILES, Application, Move, ReleaseError, is_below
 
@@ -159,7 +159,9 @@ class Folders:
         application = self._application
         targets = [target for link, target in application.symlinks.items() if application.is_public(link)]
         places = [os.path.normpath(alias) for alias in application.aliases]
-        for mark in Path(application.home).glob(f"releases/*/{MARK}"):
+        # The dashboard adds no links to a source.
+        marks = sorted(Path(application.home).glob(f"releases/*/{MARK}"))
+        for mark in {changes.read(str(one.parent)).source: one for one in marks}.values():
             with suppress(FileNotFoundError, NotADirectoryError):
                 for link in links_below(str(mark.parent / application.public)):
                     if os.path.relpath(link, mark.parent) not in application.paths:

@@ -151,6 +151,8 @@ def _application(name: str, entry: Entry) -> Application:
 
 
 def _check_paths(entry: Entry, one: Application) -> None:
+    if one.changeable and one.public and not any(is_below(path, one.public) for path in one.changeable):
+        entry.problem("dashboard_installs needs WordPress at the top of its source.", "Remove public, or that key.")
     for outer, inner in combinations(sorted(filter(None, one.paths)), 2):
         if is_below(inner, outer):
             words = f"{inner} is named twice" if inner == outer else f"{inner} is inside {outer}"

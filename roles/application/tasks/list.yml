@@ -30,8 +30,8 @@
 
     - name: Show the releases
       ansible.builtin.debug:
-        msg: "{{ (__application_listed.plans | map(attribute='words') | flatten + fetched) | join('\n')
-          | lvs.ha_web.readable }}"
+        msg: "{{ (listed + fetched) | join('\n') | lvs.ha_web.readable }}"
       vars:
+        listed: "{{ __application_listed.plans | map(attribute='words') | flatten }}"
         fetched: "{{ __application_fetched.results | default([]) | map(attribute='words', default=[]) | flatten
           or ['nothing was fetched'] * (__application_fetch_into is truthy) }}"

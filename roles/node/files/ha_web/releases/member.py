@@ -54,6 +54,12 @@ def path_of(file: BinaryIO) -> str:
     return os.readlink(f"/proc/self/fd/{file.fileno()}")
 
 
+def _refuse_during_a_run(application: Application) -> None:
+    unfinished = any(Path(application.home, name).exists() for name in ("moves.json", "restored"))
+    if unfinished or turn.is_leased(application) or account.former(application):
+        raise turn.BusyError("a run of Ansible is changing the application. Try again when that has ended.")
+
+
 class _Member:
     _application: Application
     _plan: Message
@@ -89,15 +95,15 @@ class _Member:
         if (own := standing()).outdated_disks or "web" in own.tiers:
             return {"absent": "is in quarantine"}
         try:
-            self._ending.enter_context(turn.taken(self._settings.application(name)))
+            _refuse_during_a_run(application := self._settings.application(name))
+            self._ending.enter_context(turn.taken(application))
             # The controller may have changed it meanwhile.
             application = self._application = self._settings.application(name)
         except turn.BusyError:
             raise
         except (ReleaseError, OSError) as error:
             return {"absent": f"cannot take part ({error})"}
-        if turn.is_leased(application) or account.former(application) or Path(application.home, "moves.json").exists():
-            raise ReleaseError("a run of Ansible is changing the application. Try again when that has ended.")
+        _refuse_during_a_run(application)
         return state(application)
 
     def _prepare(self, message: Message) -> None:

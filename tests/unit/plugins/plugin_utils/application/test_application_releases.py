@@ -619,3 +619,26 @@ def test_rollback_to_a_named_release_can_be_repeated(servers: Servers) -> None:
     assert "NOT UNDONE" in servers.deploy(f"former:{digest.upper()}")["words"][-1]
     assert servers.read() == "11"
     assert servers.deploy(f"former:{first}")["words"] == [f"shop: {first} is already live"]
+
+
+WHOLE = "<html>a page</HTML>\n"
+
+
+@pytest.mark.parametrize(
+    ("new", "former", "fault"),
+    [
+        ((200, WHOLE), (500, ""), ""),
+        ((500, WHOLE), (500, ""), "status 500"),
+        ((404, WHOLE), (200, WHOLE), "status 404"),
+        ((401, ""), (401, ""), ""),
+        ((302, ""), (200, WHOLE), ""),
+        ((200, " \n"), (200, WHOLE), "an empty page"),
+        ((200, ""), (200, ""), ""),
+        ((200, None), (200, WHOLE), ""),
+        ((200, "<html>a pa"), (200, WHOLE), "a page that breaks off"),
+        ((200, "<html>no end"), (200, "<html>none before"), ""),
+        ((200, "{}"), (200, WHOLE), ""),
+    ],
+)
+def test_what_is_wrong_with_a_page(new: php.Answer, former: php.Answer, fault: str) -> None:
+    assert php.fault(new, lambda: former) == fault

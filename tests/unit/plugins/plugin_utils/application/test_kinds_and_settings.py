@@ -212,3 +212,25 @@ def test_wrong_keys_of_the_page_cache(keys, words) -> None:
     problems = Problems()
     declaration.read(problems, [{**SHOP, **keys}])
     assert [one.remedy for one in problems.found] == [words]
+
+
+@pytest.mark.parametrize(
+    ("keys", "words"),
+    [
+        ({"kind": "laravel"}, "its kind cannot install"),
+        ({"kind": "bedrock"}, "its kind cannot install"),
+        ({"kind": "wordpress", "public": "web"}, "at the top of its source"),
+        ({"kind": "wordpress", "dashboard_installs": "plugins"}, "dashboard_installs"),
+    ],
+)
+def test_dashboard_installs_is_refused_where_it_cannot_work(keys: dict[str, Any], words: str) -> None:
+    problems = Problems()
+    declaration.read(problems, [{**SHOP, "dashboard_installs": True, **keys}])
+    assert [words in one.message for one in problems.found] == [True]
+
+
+@pytest.mark.parametrize("value", [True, "Yes", False, "off"])
+def test_only_dashboard_installs_lets_wordpress_change_its_code(value: object) -> None:
+    one, on = read(kind="wordpress", administrator=ADMINISTRATOR, dashboard_installs=value), value in (True, "Yes")
+    assert bool(one.changeable) == any("ha-web-installs" in path for path in one.files) == on
+    assert f"define('DISALLOW_FILE_MODS', {str(not on).lower()});" in one.files["wp-config.php"]
