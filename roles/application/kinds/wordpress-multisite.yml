@@ -5,8 +5,8 @@ based_on: wordpress
 # A site in a folder has WordPress' files below its own path.
 rewrites:
   - {from: '^/([\w-]+)/wp-admin$', redirect: /$1/wp-admin/, status: 301}
-  - {from: '^/(?!wp-admin/|wp-content/|wp-includes/)[\w-]+/(wp-(admin|content|includes)/.*|wp-[\w-]+\.php|xmlrpc\.php)$',
-     to: /$1}
+  - from: '^/(?!wp-admin/|wp-content/|wp-includes/)[\w-]+/(wp-(admin|content|includes)/.*|(wp-[\w-]+|xmlrpc)\.php)$'
+    to: /$1
 
 with_administrator:
   settings:
