@@ -50,8 +50,7 @@ def applications(homes: str) -> Iterator[Application]:
 def digest(*some: Application) -> str:
     """Servers with the same one make the same of a release, and run the same workers in it."""
     told = [
-        [secret.fingerprint(one.home), sorted(one.paths), *(getattr(one, key) for key in _COMPARED)]
-        for one in some
+        [secret.fingerprint(one.home), sorted(one.paths), *(getattr(one, key) for key in _COMPARED)] for one in some
     ]
     return hashlib.sha256(json.dumps(told, sort_keys=True).encode()).hexdigest()[:16]
 

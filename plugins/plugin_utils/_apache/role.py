@@ -81,7 +81,7 @@ def _read(role: Role) -> tuple[dict[str, Any], list[VirtualHost], list[Problem]]
     values = {
         **role,
         "virtual_hosts": derived.virtual_hosts(role["virtual_hosts"], role.applications),
-        "request_time": role.variable("ha_web_request_time"),
+        "request_time": derived.request_time(role.variable("ha_web_request_time"), role.applications),
         "pools": users.pools(role.variable("php_pools"), role["virtual_hosts"], role.applications),
         "shares": derived.written([one["path"] for one in role.node.get("mounts", [])], role.applications),
         "applications": [one.name for one in role.applications],

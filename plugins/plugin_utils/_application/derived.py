@@ -82,6 +82,11 @@ def upload_size(value: Any, applications: Applications) -> Any:
     return max([USUAL_UPLOAD_SIZE if value is None else value, *sizes], key=_bytes) if sizes else value
 
 
+def request_time(value: Any, applications: Applications) -> Any:
+    """WordPress counts on five minutes for an update."""
+    return 300 if value is None and any(one.changeable for one in applications) else value
+
+
 def private(one: Application) -> list[str]:
     """The paths that nobody may request."""
     installer = [one.installer] if one.installer and one.install_env.get("HA_WEB_ADMIN_NAME", one.install) else []

@@ -128,7 +128,7 @@ def _values(role: Role) -> dict[str, Any]:
         "mount_points": derived.mount_points(role.node.get("mounts", []), role.applications),
         "listeners": _listeners(role),
         "tls_checks": [{"port": one.port, "host": one.host} for one in health_checks(role) if one.tls],
-        "request_time": role.variable("ha_web_request_time"),
+        "request_time": derived.request_time(role.variable("ha_web_request_time"), role.applications),
         "apache_files": role.get("apache_files", protected),
         "apache_aliases": {url: folder for one in aliases for url, folder in one.items()},
         "shares": derived.stored(shares, role.applications) if isinstance(shares, list) else shares,

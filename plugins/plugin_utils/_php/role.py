@@ -98,6 +98,7 @@ def check_cluster(role: Role, problems: Problems) -> None:
 def variables(role: Role, former_users: bool = True) -> dict[str, Any]:
     """Return the role's variables, with what the cluster's variables and the applications add to them."""
     values = {**role, **{key: role.variable(f"ha_web_{key}") for key in ("upload_size", "request_time", "mail_relay")}}
+    values["request_time"] = derived.request_time(values["request_time"], role.applications)
     values["upload_size"] = derived.upload_size(values["upload_size"], role.applications)
     if isinstance(values["settings"], dict):
         # PHP would wait for a silent database for a day.

@@ -234,3 +234,4 @@ def test_only_dashboard_installs_lets_wordpress_change_its_code(value: object) -
     one, on = read(kind="wordpress", administrator=ADMINISTRATOR, dashboard_installs=value), value in (True, "Yes")
     assert bool(one.changeable) == any("ha-web-installs" in path for path in one.files) == on
     assert f"define('DISALLOW_FILE_MODS', {str(not on).lower()});" in one.files["wp-config.php"]
+    assert [derived.request_time(given, [one]) for given in (None, 90)] == [300 if on else None, 90]
