@@ -243,7 +243,9 @@ argument_specs:
         version_added: 0.4.0
         type: str
       ha_web_request_time:
-        description: Seconds that a page may take, for nginx, Apache and PHP. 60 by default.
+        description:
+          Seconds that a page may take, for nginx, Apache and PHP. 60 by default, 300 with
+          C(dashboard_installs).
         version_added: 0.4.0
         type: int
       ha_web_mail_relay:
