@@ -45,7 +45,7 @@ def test_exporters_of_a_web_server() -> None:
     assert made["scrapers"] == ["192.0.2.11", "192.0.2.12", "192.0.2.21"]
     assert made["units"] == [
         *("php*-fpm", "apache2", "nginx", "ha-web-scheduler"),
-        *("ha-web-queue.socket", "ha-web-cache-lock", "ha-web-purge"),
+        *("ha-web-queue.socket", "ha-web-cache-lock", "ha-web-purge", "ha-web-releases"),
     ]
 
 

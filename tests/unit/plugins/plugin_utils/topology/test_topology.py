@@ -326,6 +326,7 @@ def test_short_form_states_everything() -> None:
         "track_files": [],
         "status_port": 8850,
         "quarantine": {},
+        "releases": {},
         "standby_file": "/var/lib/ha-web/track/director/standby",
         "bfd": [],
         "notify_fifo": None,

@@ -28,6 +28,7 @@ MAY_IMPORT = {
     "clusters": {"declared", "model", "tiers"},
     "scheduler": {"declared", "model"},
     "quarantine": {"declared", "derived", "model"},
+    "releases": {"declared", "derived", "model"},
     "backup": {"database", "declared", "model"},
     "overlay": {"overlay", "database", "declared", "rules", "derived", "model", "tiers"},
     "build": {
@@ -35,6 +36,7 @@ MAY_IMPORT = {
         "backup",
         "scheduler",
         "quarantine",
+        "releases",
         "clusters",
         "declared",
         "rules",
