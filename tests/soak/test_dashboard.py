@@ -244,7 +244,8 @@ def test_deploy_keeps_the_changes_and_they_are_fetched(site, owner):
     owner.replace(packages.plugin("shipped", "2.0"))
     (site.source / "news.txt").write_text("1")
     with visitors(site):
-        assert re.search("kept from the dashboard: WordPress .*plugin shipped .updated", site.run("deploy"))
+        said = " ".join(site.run("deploy").split())
+    assert re.search("kept from the dashboard: WordPress [^:]*plugin shipped .updated", said), said[-9000:]
     assert (same(site, "cat news.txt"), owner.plugins()["shipped"][0]) == ("1", "2.0")
     assert shows(site, plugin("1.5").mark)
     (plugins / "shipped/more.txt").touch()
