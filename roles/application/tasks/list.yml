@@ -23,7 +23,7 @@
         archive: "{{ item.archive }}"
         into: "{{ __application_fetch_into }}"
       delegate_to: "{{ item.holder }}"
-      loop: "{{ __application_listed.plans | selectattr('holder') if __application_fetch_into else [] }}"
+      loop: "{{ __application_listed.plans | default([]) | selectattr('holder') if __application_fetch_into else [] }}"
       loop_control:
         label: "{{ item.name }}"
       register: __application_fetched
