@@ -98,3 +98,4 @@ with_dashboard_installs:
     wp-content/mu-plugins/ha-web-installs/filesystem.php: {from: wordpress/installs/filesystem.php}
     wp-content/mu-plugins/ha-web-installs/releases.php: {from: wordpress/installs/releases.php}
     wp-content/mu-plugins/ha-web-installs/change.php: {from: wordpress/installs/change.php}
+    wp-content/mu-plugins/ha-web-installs/wp-cli.php: {from: wordpress/installs/wp-cli.php}
