@@ -71,7 +71,7 @@ function upgrade(): void
     is_multisite() && update_site_option('wpmu_upgrade_site', $wp_db_version);
 }
 
-// What the links of beside_uploads lead to. Commands run on one server: on GlusterFS no two may create a folder at once.
+// What the links of beside_uploads lead to. Commands run on one server: on GlusterFS two must not create one folder.
 function make_folders(): void
 {
     foreach (array_filter(glob(WP_CONTENT_DIR . '/*'), 'is_link') as $link) {
