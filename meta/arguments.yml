@@ -78,7 +78,7 @@ releases:
   options:
     application: *applications
     fetch_into:
-      description: A folder of the controller, such as the source. It gets the live release's changes from the dashboard.
+      description: A folder of the controller, such as the source. It gets the changes from the dashboard.
       mistaken: [into, fetch, dest, destination, folder]
 
 maintenance:

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# Also when they return, until site.yml has updated them. Those that catch up by themselves know that they must stay out.
+# Also when they return, until site.yml has updated them. Those that catch up by themselves also stay out unasked.
 - name: Keep servers that missed the change out of the pool
   lvs.ha_web.real_server:
     name: "{{ item[0] }}"

@@ -43,7 +43,7 @@ def test_a_copy_of_a_kind_is_that_kind(kind: str, encoding: str, tmp_path: Path)
     [
         (b"writeable: [a]", "Did you mean writable?"),
         (b"based_on: ./own.yml", "based on itself"),
-        (b"based_on: wordpres", 'unknown kind "wordpres"'),
+        (b"based_on: wrdpress", 'unknown kind "wrdpress"'),
         (b"based_on: none.yml", "none.yml cannot be read"),
         (b"moved: [a]", "moved"),
         (b"files: {a.php: {from: b.php}}", "b.php: No such file"),
