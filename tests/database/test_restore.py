@@ -131,6 +131,13 @@ def test_what_a_backup_lacks_is_a_finding_until_it_is_mended(site):
     assert not site.backups("look")["problems"]
 
 
+def test_memory_table_is_no_finding(site):
+    """Wordfence has one."""
+    site.write("CREATE TABLE counts (id INT PRIMARY KEY) ENGINE=MEMORY; INSERT INTO counts VALUES (1)")
+    assert "WARNING" not in site.back_up() + site.prove()
+    assert not site.backups("look")["problems"]
+
+
 def test_slow_repository_holds_no_lock_in_the_database(site):
     site.write("CREATE TABLE t (id INT PRIMARY KEY, a TEXT); INSERT INTO t SELECT seq, SPACE(4000) FROM seq_1_to_5000")
     with opened(Settings(**site.settings)) as restic, database.dump(restic, "shop") as dump:

@@ -16,6 +16,7 @@ import pytest
 import yaml
 from lab.edited_site import EditedSite
 from lab.measure.authors import WordPress
+from lab.report import wait_for
 from lab.settings import BUILD
 from lab.tools import applications
 
@@ -153,6 +154,12 @@ def test_plugins_write_their_folders_and_strangers_get_no_backup(site: EditedSit
         assert one.statuses(f"{content}/uploads/.folders/{path}") <= {403, 404}, path
     assert texts(one, "/?lab=write&folder=plugins&file=a.php") == {"no"}
     assert texts(one, f"{content}/cache/old.css") == {"bookworm"}
+
+
+def test_folder_that_wordfence_opens_is_closed_again(site: EditedSite) -> None:
+    assert texts(stranger(site, "blog"), "/?lab=open") == {"yes"}
+    mode = "stat --format=%a /srv/applications/blog/local/wp-content/wflogs"
+    wait_for("its mode", lambda: {site.cluster.run(host, mode).strip() for host in site.cluster.web} == {"750"}, 30)
 
 
 @pytest.mark.parametrize(

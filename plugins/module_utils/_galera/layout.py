@@ -45,3 +45,5 @@ NOT_BACKED_UP = (SCHEDULER_DATABASE, SESSIONS_DATABASE)
 # Backups are made as this user. A dump has the routines only if it can read their table.
 BACKUP_USER, ROUTINES = "ha_web_backup", "mysql.proc"
 SYSTEM_DATABASES = ("mysql", "sys", "performance_schema", "information_schema")
+# Galera replicates the first, and nobody expects rows of the second to last.
+SAFE_ENGINES = ("InnoDB", "MEMORY")

@@ -11,6 +11,7 @@ from collections.abc import Generator, Iterable
 from dataclasses import dataclass
 from typing import IO, NamedTuple, cast
 
+from .layout import SAFE_ENGINES
 from .sql import GaleraError, Server, identifier, literal
 
 TABLES = ("TABLE", "SEQUENCE")
@@ -58,9 +59,9 @@ class Schema:
         return [Entry(*row) for row in self.server.query(";".join(asked)) if not kinds or row[0] in kinds]
 
     def other_engines(self) -> list[str]:
-        """Return the tables that Galera does not replicate."""
+        """Return the tables that Galera does not replicate, and whose rows are meant to last."""
         found = self._ask("table_name, engine", "tables", "table_schema")
-        return sorted(name for name, engine in found if engine not in ("InnoDB", "NULL"))
+        return sorted(name for name, engine in found if engine not in (*SAFE_ENGINES, "NULL"))
 
     def versioned(self) -> set[str]:
         """Return the tables that keep their history."""

@@ -164,6 +164,6 @@ def tables() -> dict[str, list[str]]:
     keyed = "SELECT table_schema, table_name FROM information_schema.columns WHERE column_key = 'PRI'"
     name = "SELECT CONCAT(table_schema, '.', table_name)"
     return {
-        "unreplicated": sorted(row[0] for row in query(f"{name} {own} AND engine <> 'InnoDB'")),
+        "unreplicated": sorted(row[0] for row in query(f"{name} {own} AND engine NOT IN {layout.SAFE_ENGINES}")),
         "keyless": sorted(row[0] for row in query(f"{name} {own} AND (table_schema, table_name) NOT IN ({keyed})")),
     }

@@ -8,6 +8,9 @@ add_action('init', function () {
         case 'write':
             $folder = WP_CONTENT_DIR . "/$_GET[folder]";
             exit(wp_mkdir_p("$folder/new") && file_put_contents("$folder/new/$_GET[file]", 'written') ? 'yes' : 'no');
+        case 'open':
+            define('WFWAF_LOG_PATH', WP_CONTENT_DIR . '/wflogs/');
+            exit(chmod(WFWAF_LOG_PATH, 0755) ? 'yes' : 'no');
         case 'path':
             add_option('own', ['folders' => [__DIR__]]);
             exit(get_option('own')['folders'] === [__DIR__] ? 'here' : 'elsewhere');

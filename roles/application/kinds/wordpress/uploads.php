@@ -45,8 +45,3 @@ add_filter('pre_move_uploaded_file', function ($moved, $file, $path) {
     $whole = ftell($to) === fstat($from)['size'];
     return fclose($to) && $whole && @unlink($file['tmp_name']) ?: null;
 }, PHP_INT_MAX, 3);
-// UpdraftPlus keeps its archives below the uploads here. Before it restores those it would delete them, archives and all.
-add_filter('updraft_move_existing_to_old_short_circuit', fn ($kept, $type) => $kept || ($type === 'uploads'
-    && strpos(realpath($GLOBALS['updraftplus']->backups_dir_location()), '/.folders/')), 10, 2);
-// It finds these folders by their links.
-add_filter('updraftplus_exclude_directory', fn ($left, $path) => $left || basename($path) === '.folders', 10, 2);
