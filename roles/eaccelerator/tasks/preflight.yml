@@ -22,6 +22,10 @@
   ansible.builtin.include_vars: "{{ role_path }}/../php/vars/main.yml"
   when: __eaccelerator_custom_php is skipped
 
+- name: Read PHP's version if the tags have skipped the role php
+  ansible.builtin.include_tasks: "{{ role_path }}/../php/tasks/version.yml"
+  when: __eaccelerator_custom_php is skipped and __php_of_host is not defined
+
 - name: Compute the opcode cache's configuration
   ansible.builtin.set_fact:
     __eaccelerator_config: "{{ lookup('lvs.ha_web.role', 'eaccelerator', version=__eaccelerator_version) }}"
