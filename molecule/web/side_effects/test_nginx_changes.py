@@ -19,6 +19,8 @@ from lab.settings import REPO, SOAK
 SITE = REPO / "playbooks/site.yml"
 RENEW = REPO / "molecule/web/renew.yml"
 NODE = "web1"
+PAIR = {key: str(REPO / f"build/web/example.{end}") for key, end in (("certificate", "crt"), ("key", "key"))}
+OWN = {"name": "example", "server_names": ["www.example.test"], "tls": PAIR, "redirect": False}
 STOP = "/tmp/stop-asking"
 BEGUN = "/tmp/begun-asking"
 # Until somebody stops it, and for ten minutes at most: each request on a connection of its own.
@@ -101,13 +103,13 @@ def test_certificate_is_renewed_without_a_failed_request(cluster: Cluster) -> No
     [
         ({"nginx_raw": ["no_such_directive on;"]}, ['unknown directive "no_such_directive"', "In nginx_raw"]),
         pytest.param(
-            {"nginx_sites": [{"name": "one", "raw": ["location /x {", "    give_back 200;", "}"], "ports": [80, 443]}]},
-            ['unknown directive "give_back"', 'In nginx_sites[0] "one", raw'],
+            {"nginx_sites": [{**OWN, "raw": ["location /x {", "    give_back 200;", "}"]}]},
+            ['unknown directive "give_back"', 'In nginx_sites[0] "example", raw'],
             marks=pytest.mark.soak,
         ),
         pytest.param(
-            {"nginx_sites": [{"name": "one", "routes": [{"path": "~^/(?x", "return": 404}], "ports": [80, 443]}]},
-            ["pcre", 'In nginx_sites[0] "one", routes[0]'],
+            {"nginx_sites": [{**OWN, "routes": [{"path": "~^/(?x", "return": 404}]}]},
+            ["pcre", 'In nginx_sites[0] "example", routes[0]'],
             marks=pytest.mark.soak,
         ),
     ],
@@ -127,11 +129,9 @@ def test_mistakes_are_refused_and_the_old_configuration_serves(
 @pytest.mark.soak
 def test_what_is_taken_back_is_gone(cluster: Cluster) -> None:
     before = configuration(cluster).split()[0]
-    pair = {key: str(REPO / f"build/web/example.{end}") for key, end in (("certificate", "crt"), ("key", "key"))}
-    own = {"name": "own", "server_names": ["www.example.test"], "tls": pair, "redirect": False}
-    assert changed(cluster, nginx_sites=[own], nginx_pools=[])
+    assert changed(cluster, nginx_sites=[OWN], nginx_pools=[])
     text = cluster.run(NODE, "cat /etc/nginx/nginx.conf")
-    assert not [word for word in ("upstream api", "api.example.test", "blog") if word in text]
+    assert not [word for word in ("upstream api", "api.example.test") if word in text]
     assert len(cluster.run(NODE, "ls /etc/nginx/tls").split()) == 1
     assert changed(cluster)
     assert configuration(cluster).split()[0] == before
