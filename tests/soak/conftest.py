@@ -11,6 +11,7 @@ from lab import playbook
 from lab.bench.site import anew
 from lab.cluster import Cluster
 from lab.on_call import SHARED, deployed, desk
+from lab.visited_site import VisitedSite
 
 __all__ = ["deployed", "desk"]
 
@@ -22,6 +23,16 @@ def small_cluster():
     anew(made, print)
     yield made
     playbook.output(made.engine, made.inventory, SHARED / "destroy.yml")
+
+
+@pytest.fixture(scope="session")
+def public_site():
+    """WordPress on three hosts, with firewall, monitor and cron. Each soak leaves it serving."""
+    made = VisitedSite("public")
+    del made.groups["outside"]["hosts"]["plain"]
+    with made.nodes():
+        made.deploy()
+        yield made
 
 
 def site_of(test):
