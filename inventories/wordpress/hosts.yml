@@ -18,6 +18,7 @@ all:
   vars:
     ha_web_vip: 10.88.1.100
     ha_web_database_vip: 10.88.1.110
+    ha_web_firewall: true
     ha_web_applications:
       - name: blog
         kind: wordpress
@@ -29,6 +30,7 @@ all:
         # Three hosts share one processor, which has no time left for these two. The cluster of make up has the monitor.
         tasks: [{name: cron, enabled: false}]
     ha_web_monitor: false
+    ha_web_mail_relay: false
     # A container sees the engine's memory, and each transfer of the database copies the log.
     mariadb_settings: {innodb_buffer_pool_size: 128M, innodb_log_file_size: 8M}
     mariadb_galera_options: {gcache.size: 16M}

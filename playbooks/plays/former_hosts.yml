@@ -8,11 +8,11 @@
   vars:
     own: "{{ ha_web_topology.nodes[inventory_hostname] | default({'tiers': [], 'roles': []}) }}"
     optional: [database, arbitrator, replicated_storage, acme, scheduler, backup, overlay, floating_address, quarantine,
-               releases]
+               mail, releases]
     former: "{{ ha_web_traces.stdout_lines | select('in', optional) | reject('in', own.tiers + own.roles)
       | map('regex_replace', '^', 'former_') }}"
     present: "{{ own.roles | select('in', ['scheduler', 'backup', 'overlay', 'floating_address', 'quarantine',
-      'releases']) | map('regex_replace', '^', 'with_') }}"
+      'mail', 'releases']) | map('regex_replace', '^', 'with_') }}"
     has_routers: "{{ 'routers' in ha_web_traces.stdout_lines or ha_web_topology.virtual_routers
       | selectattr('own_hosts') | selectattr('members', 'contains', inventory_hostname) | length > 0 }}"
   tasks:
@@ -33,6 +33,7 @@
           has overlay $records/overlay
           has floating_address $records/floating_address
           has quarantine $records/quarantine
+          has mail $records/mail
           has releases $records/releases
           has routers /var/lib/ha-web/vrrp
           has applications /srv/applications

@@ -24,6 +24,9 @@
 - name: Check the database
   ansible.builtin.import_playbook: database/check.yml
   vars: *prepared
+- name: Check the hosts of the mail queue
+  ansible.builtin.import_playbook: mail/check.yml
+  vars: *prepared
 - name: Open the firewalls
   ansible.builtin.import_playbook: open.yml
   vars: *prepared
@@ -34,6 +37,9 @@
   ansible.builtin.import_playbook: overlay/deploy.yml
   vars: *prepared
 
+- name: Deploy the mail queue
+  ansible.builtin.import_playbook: mail/deploy.yml
+  vars: *prepared
 - name: Deploy storage
   ansible.builtin.import_playbook: storage/deploy.yml
   vars: *prepared
@@ -78,6 +84,9 @@
   vars: *prepared
 - name: Deploy monitoring
   ansible.builtin.import_playbook: monitor.yml
+  vars: *prepared
+- name: Remove former mail queues
+  ansible.builtin.import_playbook: mail/close.yml
   vars: *prepared
 - name: Deploy backups
   ansible.builtin.import_playbook: backup/deploy.yml

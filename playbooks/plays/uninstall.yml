@@ -54,6 +54,11 @@
       loop: [scheduler, backup, releases]
       when: inventory_hostname in ha_web_topology.groups.web + ha_web_topology.groups.retired
 
+    - name: Remove the mail queue
+      ansible.builtin.include_role:
+        name: lvs.ha_web.mail
+        tasks_from: uninstall
+
     - name: Remove the floating address' service and credentials
       ansible.builtin.include_role:
         name: lvs.ha_web.floating_address

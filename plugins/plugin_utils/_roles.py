@@ -39,6 +39,7 @@ MODULES = dict(_modules())
 # The tiers that have each role.
 GROUPS = {role: tuple(tier for tier in TIERS if role in roles([tier])) for role in roles(TIERS, applications=False)}
 GROUPS["overlay"] = GROUPS["quarantine"] = tuple(TIERS)
+GROUPS["mail"] = ("directors", "web", "monitor")
 # Neither a fact nor anything else that a run defines on its way.
 _NEVER_DEFINED = re.compile(r"'(?!ansible_|role_|packages_|ha_web_topology|__)\w+' is undefined")
 # Roles that report, or accept, a string in place of a list.

@@ -8,6 +8,7 @@ import json
 from typing import Any
 
 from .._inventory import plain
+from .._mail.role import submission
 from .._role import Role
 from .package import package
 from .status import settings
@@ -18,6 +19,7 @@ def configure(role: Role, status: bool = False) -> dict[str, Any]:
     if not status:
         return {"errors": "", **package()}
     found = settings(plain(role.topology), role.host, role.applications if "web" in role.node["tiers"] else [])
+    found["mail"] = submission(role) if "web" in role.node["tiers"] or "mail" in role.node["roles"] else {}
     return {
         "errors": "",
         "text": f"{json.dumps(found, indent=1)}\n",

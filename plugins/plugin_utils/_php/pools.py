@@ -15,6 +15,7 @@ from urllib.parse import quote as encode
 from ...module_utils._problems import Problem
 from ...module_utils._users import WEB_USER
 from .._fields import CORRECT, PORTS, REQUEST_TIME, Entry, Problems, entries, escaped, quote, quote_name, whole
+from .._mail.relay import read_relay
 from .._sizing import USUAL_WORKERS
 
 PING_PATH = "/health"
@@ -139,9 +140,8 @@ def read(values: Mapping[str, Any]) -> tuple[list[Pool], list[Problem]]:
     slow = 0 if values.get("mounts_glusterfs") or 0 < time <= 5 else 5
     pools = _pools(problems, values.get("pools"), sessions, time, slow)
     _settings(problems, values.get("settings"), len({pool.user for pool in pools}) > 1)
-    relay = values.get("mail_relay") or ""
-    if relay and not _server(relay, 25):
-        problems.add("ha_web_mail_relay", f"{quote(relay)} is not a server.", "Write HOST or HOST:25.")
+    _settings(problems, values.get("cli_settings") or {}, item="php_cli_settings")
+    read_relay(problems, values.get("mail_relay"))
     version = str(values.get("version") or "")
     if version and not _VERSION.fullmatch(version):
         problems.add("php_version", f"{quote(version)} is not a version.", 'Write it as the packages do: "8.2".')
@@ -199,22 +199,20 @@ def _misread(name: str, value: Any) -> tuple[str, str] | None:
     return None
 
 
-def _settings(problems: Problems, value: Any, several_users: bool) -> None:
+def _settings(problems: Problems, value: Any, several_users: bool = False, item: str = _SETTINGS) -> None:
     if not isinstance(value, dict):
-        problems.add(_SETTINGS, "not a mapping.", "Write {memory_limit: 256M}.")
+        problems.add(item, "not a mapping.", "Write {memory_limit: 256M}.")
         return
     for name, setting in value.items():
         if not _SETTING.fullmatch(name):
-            problems.add(
-                _SETTINGS, f"{quote(name)} is not a valid setting name.", "Write it as in php.ini: memory_limit."
-            )
+            problems.add(item, f"{quote(name)} is not a valid setting name.", "Write it as in php.ini: memory_limit.")
         elif isinstance(setting, (list, dict)) or not str(setting).isprintable():
-            problems.add(_SETTINGS, f"{name} is not one line.", "Write a word, a number or a boolean.")
+            problems.add(item, f"{name} is not one line.", "Write a word, a number or a boolean.")
         elif misread := _misread(name, setting):
-            problems.add(_SETTINGS, *misread)
+            problems.add(item, *misread)
     if several_users and str(value.get(_VALIDATION, True)).lower() in _OFF:
         problems.add(
-            _SETTINGS,
+            item,
             f"{_VALIDATION} is off while pools have several users.",
             "Remove it: with it off, a pool runs cached scripts that only the user of another may read.",
         )

@@ -6,10 +6,8 @@ from __future__ import annotations
 
 import stat
 from collections.abc import Iterable, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import asdict, replace
 from typing import Any
-from urllib.parse import urlsplit
 
 from ...module_utils._application.model import Application
 from ...module_utils._problems import Problem, report
@@ -18,12 +16,14 @@ from .._apache.hosts import mpm
 from .._application import derived, users
 from .._fields import Problems, whole
 from .._inventory import plain
+from .._mail.role import submission
 from .._role import Role
-from . import database_sessions
+from . import command_line, database_sessions
 from .pools import DATABASE_SESSIONS, OBSOLETE, PM_KEYS, ini, read, store_of, unknown_packages
 
 # What tasks may show of a pool: its directives can hold secrets.
 _IDENTITY = ("user", "uid", "group", "gid", "session_path")
+_SENDMAIL = "/usr/local/sbin/ha-web-sendmail"
 _OF_STORES = {"redis": "redis", "memcached": "memcached", "database": "mysql"}
 
 
@@ -45,7 +45,9 @@ def configure(
         values["pools"] = _with_workers(
             role, values["pools"], cores, _sizing.workers_of_host(memory, opcache, role.node)
         )
-    pools, problems = read(values)
+    # In a validation, which knows no version, the role mail reports the relay's errors.
+    pools, problems = read({**values, "mail_relay": role.variable("ha_web_mail_relay") if version else None})
+    mail = submission(role)
     sessions = values["sessions"] if isinstance(values["sessions"], dict) else {}
     store = store_of(sessions)
     in_database = pools if store == "database" else []
@@ -57,8 +59,11 @@ def configure(
     return {
         "errors": _errors(filter(role.defines, OBSOLETE), problems),
         # msmtp is in every Debian.
-        "packages": [*packages, "msmtp"] if role.defines("ha_web_mail_relay") else packages,
+        "packages": [*packages, "msmtp"] if mail else packages,
+        "mail": mail,
+        "sendmail": _SENDMAIL,
         "settings": values["settings"],
+        "cli_settings": command_line.settings(values["settings"], role["settings"], values["cli_settings"]),
         "opcache_mib": opcache,
         # They are taken from that memory, which the inventory may make smaller.
         "strings_mib": 16 if _sizes_opcache(role) else opcache // 8,
@@ -97,14 +102,15 @@ def check_cluster(role: Role, problems: Problems) -> None:
 
 def variables(role: Role, former_users: bool = True) -> dict[str, Any]:
     """Return the role's variables, with what the cluster's variables and the applications add to them."""
-    values = {**role, **{key: role.variable(f"ha_web_{key}") for key in ("upload_size", "request_time", "mail_relay")}}
+    values = {**role, **{key: role.variable(f"ha_web_{key}") for key in ("upload_size", "request_time")}}
     values["request_time"] = derived.request_time(values["request_time"], role.applications)
     values["upload_size"] = derived.upload_size(values["upload_size"], role.applications)
     if isinstance(values["settings"], dict):
         # PHP would wait for a silent database for a day.
-        patience = {"mysqlnd.net_read_timeout": max(300, whole(values["request_time"]) or 0)}
+        patience = {command_line.DATABASE_TIMEOUT: max(300, whole(values["request_time"]) or 0)}
         values["settings"] = {
             **_cluster_settings(values),
+            **({"sendmail_path": f"{_SENDMAIL} -t -i"} if submission(role) else {}),
             **(patience if _uses_database(role) else {}),
             **values["settings"],
         }
@@ -197,15 +203,6 @@ def _packages(extensions: Any, version: str, store: str) -> list[str]:
 def _cluster_settings(values: Mapping[str, Any]) -> dict[str, Any]:
     size = values["upload_size"]
     settings = {"upload_max_filesize": size, "post_max_size": size, "max_execution_time": values["request_time"]}
-    if values["mail_relay"] is not None:
-        # read() reports an invalid address.
-        with suppress(ValueError):
-            relay = urlsplit(f"//{values['mail_relay']}")
-            # Like a local mail server: the sender is the pool's user, unless the application names one.
-            settings["sendmail_path"] = (
-                f"/usr/bin/msmtp --host={relay.hostname} --port={relay.port or 25} --from=%U@%H"
-                " --add-missing-from-header=on --read-recipients"
-            )
     return {name: value for name, value in settings.items() if value is not None}
 
 

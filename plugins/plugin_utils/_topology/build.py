@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 
-from . import backup, quarantine, releases, scheduler
+from . import backup, mail, quarantine, releases, scheduler
 from .clusters import Groups, clusters, overlaps, without_web
 from .database import tier as database
 from .declared.inventory import Inventory, Reader
@@ -35,6 +35,7 @@ def build(inventory: Inventory) -> Topology:
         *(tier.read for tier in _PACKAGES),
         backup.read_contents,
         quarantine.read,
+        mail.read,
     ]
     declared = reader.declaration(stages)
     if network.network:
@@ -51,6 +52,7 @@ def build(inventory: Inventory) -> Topology:
     backup.derive(topology, declared)
     quarantine.derive(topology, declared)
     releases.derive(topology, declared)
+    mail.derive(topology, declared)
     topology.single_points.update(single_points(declared))
     topology.summary.extend(f"single point of failure: {words}" for words in topology.single_points.values())
     return topology

@@ -139,6 +139,16 @@ groups:
         for: 15s
         labels: {severity: warning}
         annotations: *words
+      - alert: HaWebMailQueueStuck
+        expr: max without (text, remedy) (ha_web_finding{code="mail_queue_stuck"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebMailQueueDown
+        expr: max without (text, remedy) (ha_web_finding{code="mail_queue_down"})
+        for: 90s
+        labels: {severity: warning}
+        annotations: *words
       - alert: HaWebOpcacheFull
         expr: max without (text, remedy) (ha_web_finding{code="opcache_full"})
         for: 30s

@@ -4,6 +4,7 @@
 php_version: ""
 php_extensions: []
 php_settings: {}
+php_cli_settings: {}
 php_pools:
   - name: www
 php_sessions:

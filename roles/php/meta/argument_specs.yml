@@ -22,11 +22,18 @@ argument_specs:
         default: []
       php_settings:
         description:
-          - Settings of C(php.ini) for PHP-FPM alone, written as there; booleans become On and Off. PHP evaluates
+          - Settings of C(php.ini) for PHP-FPM, written as there; booleans become On and Off. PHP evaluates
             constants, as in V(E_ALL & ~E_DEPRECATED); all other characters need no quotes.
           - They override the role's own, which its README lists.
         type: dict
         default: {}
+      php_cli_settings:
+        description:
+          - Settings for PHP's command line, and so for tasks, workers and the commands of releases.
+          - It also has O(php_settings), except those that limit or wrap a request, such as C(memory_limit).
+        type: dict
+        default: {}
+        version_added: 0.6.0
       php_pools:
         description:
           - The pools, a list of mappings of which only C(name) is needed. The role's README shows all keys.

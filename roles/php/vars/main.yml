@@ -42,6 +42,10 @@ __php_steps:
       each: "{{ __php_config.session_scripts }}"
       secret: true
       read_by: "{{ __php_service_name }}"
+    - template: {src: msmtprc.j2, dest: /etc/ha-web-sendmail.conf}
+      present: &mails "{{ __php_config.mail is truthy }}"
+    - copy: {src: sendmail.sh, dest: "{{ __php_config.sendmail }}", mode: "0755"}
+      present: *mails
     - template:
         src: php-fpm.conf.j2
         dest: "{{ __php_directory }}/php-fpm.conf"
@@ -52,8 +56,9 @@ __php_steps:
     - template:
         src: settings.ini.j2
         dest: "{{ __php_directory }}/conf.d/90-ha-web.ini"
-        validate: "{{ __php_command }} -n -r 'exit(parse_ini_file($argv[1]) === false ? 1 : 0);' %s"
+        validate: &parse "{{ __php_command }} -n -r 'exit(parse_ini_file($argv[1]) === false ? 1 : 0);' %s"
       read_by: "{{ __php_service_name }}"
+    - template: {src: cli.ini.j2, dest: "/etc/php/{{ __php_version }}/cli/conf.d/90-ha-web.ini", validate: *parse}
     # A request that waits for a lost writer learns so from the new one, by a probe. With the most probes that
     # Linux allows, other connections still outlast six minutes of silence.
     - sysctl:

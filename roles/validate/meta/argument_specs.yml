@@ -249,9 +249,12 @@ argument_specs:
         version_added: 0.4.0
         type: int
       ha_web_mail_relay:
-        description: The mail server that takes what PHP sends, with a port where it is not 25.
+        description:
+          - The mail server for pages, tasks, workers and alerts, a mapping with C(host), C(user), C(password) and
+            C(sender). C(docs/mail.md) shows every key.
+          - C(HOST) or C(HOST:PORT) is a server of your own network, which gets the mail without TLS and without a queue.
         version_added: 0.4.0
-        type: str
+        type: raw
       ha_web_own_variables:
         description:
           - Names of your own extra variables that the playbooks would take for a wrong argument, such as C(target).

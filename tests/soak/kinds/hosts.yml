@@ -35,6 +35,7 @@ all:
     ha_web_reload_in_turn: false
     keepalived_listen: 0
     mariadb_settings: {innodb_buffer_pool_size: 64M}
+    ha_web_mail_relay: false
     lab_name: ha-web-kinds
     lab_subnet: 10.90.18.0/24
     lab_image: stack

@@ -102,6 +102,7 @@ class Declaration:
     monitors: list[str] = field(default_factory=list)
     management: dict[str, str] = field(default_factory=dict)
     mail: FailoverMail | None = None
+    mail_queues: list[str] = field(default_factory=list)
     raw: list[str] = field(default_factory=list)
     # Those beside the others in keepalived.conf.
     blocks: list[str] = field(default_factory=list)

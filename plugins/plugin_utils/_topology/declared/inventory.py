@@ -315,11 +315,11 @@ class Reader:
         port = with_port(vip or "")[1]
         if port == 0 or not declared.sites or self.inventory.has(declared.web[0], "nginx_listeners"):
             return {"name": "web"}
-        extra = self._as_written(declared.web[0], "nginx_extra_ports") or []
+        extra = self.as_written(declared.web[0], "nginx_extra_ports") or []
         more = tls_ports(declared.sites) - {port or 80, *map(whole, extra)} if isinstance(extra, list) else set()
         return {"name": "web", **({"ports": [port or 80, *sorted(more)]} if more else {})}
 
-    def _as_written(self, host: str, variable: str) -> Any:
+    def as_written(self, host: str, variable: str) -> Any:
         """A role's variable may need facts, which nobody has yet: then it is taken as it is written."""
         try:
             return self.inventory.read(host, variable)
@@ -328,7 +328,7 @@ class Reader:
 
     def _sites(self, host: str, declared: Declaration) -> Any:
         """Its nginx_sites, with those of the applications if one of these has TLS."""
-        sites = self._as_written(host, "nginx_sites")
+        sites = self.as_written(host, "nginx_sites")
         if host in declared.web and any(one.acme for one in declared.applications):
             return with_applications([] if sites is None else sites, declared.applications)
         return sites

@@ -13,6 +13,7 @@ _USAGE = """usage: ha-web COMMAND [--help]
   logs               show or follow this host's logs of an application or a tier
   backup             list, make and prove backups
   acme               show and order certificates
+  test-mail          send a mail through the relay
   floating-address   ask the provider where it is, or take it
   accept-snapshot    declare this host's restored disks current"""
 
@@ -22,6 +23,7 @@ COMMANDS = {
     "logs": "logs.command",
     "backup": "backup",
     "acme": "acme.commands",
+    "test-mail": "mail.send_test",
     "floating-address": "floating_address.commands",
     "accept-snapshot": "quarantine.accept",
     # Internal. Most have the name of their unit.
@@ -40,6 +42,7 @@ COMMANDS = {
     "keepalived-shown": "director.show",
     "keepalived-stop": "director/stop.sh",
     "local-reads": "storage.local_reads",
+    "mail-queue": "mail.queue",
     "monitor-mail": "monitor.mailer",
     "nat": "network/nat.sh",
     "notify": "exporter.notify",

@@ -34,8 +34,29 @@ def test_packages_follow_extensions_sessions_applications_and_mail() -> None:
 def test_the_roles_settings_override_those_of_the_cluster() -> None:
     variables = {"ha_web_upload_size": "9m", "ha_web_mail_relay": "[2001:db8::1]"}
     settings = configure(role("php", php_settings={"post_max_size": "10m"}, **variables))["settings"]
-    assert " --host=2001:db8::1 --port=25 " in settings.pop("sendmail_path")
+    assert settings.pop("sendmail_path") == "/usr/local/sbin/ha-web-sendmail -t -i"
     assert settings == {"upload_max_filesize": "9m", "post_max_size": "10m"}
+
+
+def test_command_line_has_the_sites_settings_without_the_limits_of_requests() -> None:
+    declared = {"date.timezone": "Europe/Berlin", "memory_limit": "64M", "disable_functions": "exec", "precision": 9}
+    variables = {
+        "php_settings": declared,
+        "php_cli_settings": {"precision": 12},
+        "ha_web_mail_relay": "mail",
+        "ha_web_topology": {
+            "nodes": {"web1": {"addresses": ["192.0.2.1"]}},
+            "database": {"users": [{"clients": ["192.0.2.1"]}]},
+        },
+    }
+    php = configure(role("php", **variables))
+    assert php["cli_settings"] == {
+        "apc.enable_cli": True,
+        "sendmail_path": php["settings"]["sendmail_path"],
+        "mysqlnd.net_read_timeout": 3600,
+        "date.timezone": "Europe/Berlin",
+        "precision": 12,
+    }
 
 
 def test_secrets_are_noticed_and_kept_out_of_identities() -> None:

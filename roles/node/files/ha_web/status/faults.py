@@ -31,6 +31,8 @@ _COMMANDS = {
     "timedatectl": "clock_wrong",
     "systemctl start {unit}": "unit_down",
     "systemctl status ha-web-report.socket": "no_report",
+    "mailq": "mail_queue_stuck",
+    "systemctl start ha-web-mail": "mail_queue_down",
     "nginx -t": "certificate_not_loaded",
     "ha-web acme order": "certificate_not_renewed certificate_missing",
     "ha-web backup list": "backup_repository",

@@ -27,6 +27,7 @@ _FRESH_S = 8
 _TEXTFILES = {
     "nfs": "storage",
     "exporter": "htaccess",
+    "mail": "mail_queue",
     **{x: x for x in ("scheduler", "backup", "acme", "floating_address")},
 }
 

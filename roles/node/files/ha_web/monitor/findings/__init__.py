@@ -16,6 +16,7 @@ from . import (
     floating_address,
     hosts,
     htaccess,
+    mail_queue,
     opcache,
     pages,
     quarantine,
@@ -42,6 +43,7 @@ def findings(situation: Situation) -> list[Finding]:
         backups,
         hosts,
         acme,
+        mail_queue,
     )
     found = (one for subject in subjects for one in subject.find(situation))
     return sorted(found, key=lambda one: LEVELS.index(one.level))
