@@ -21,7 +21,7 @@ from typing import NamedTuple
 
 import pytest
 from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs.layout import local_copy
-from web_daemons import FILES, daemon, make_certificate, php_fpm, web_servers
+from web_daemons import FILES, daemon, make_certificate, php_fpm, request_queue, web_servers
 
 SHARE, HOMES = Path("/srv/traffic"), Path("/srv/applications")
 LINK = Path(local_copy(str(SHARE)))
@@ -64,18 +64,12 @@ def servers():
     shutil.chown(SHARE / "runs", "www-data")
     for folder in (LINK.parent, Path(LOCK).parent):
         folder.mkdir(exist_ok=True)
-    sockets, arguments = SETTINGS["queue"].values()
-    listening = " ".join(f"--listen={one}" for one in sockets)
-    # As systemd, which starts it again when it has ended.
-    again = f"while true; do python3 -m ha_web queue {' '.join(map(str, arguments))}; done"
     with (
         php_fpm(file="traffic-php-fpm.conf"),
         web_servers("traffic"),
-        daemon(f"exec systemd-socket-activate --setenv=PYTHONPATH {listening} sh -c '{again}'", sockets[-1]),
+        request_queue(**SETTINGS["queue"]),
         daemon(f"umask 0; exec python3 -m ha_web cache-lock {' '.join(SETTINGS['cache_lock'])}", LOCK),
     ):
-        for one in sockets:
-            shutil.chown(one, "ha-web-nginx")
         yield
     for folder in (SHARE, HOMES, LINK.parent):
         shutil.rmtree(folder)

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import shutil
 import socket
 import subprocess
 import time
@@ -38,6 +39,20 @@ def php_fpm(options: str = "", file: str = "php-fpm.conf") -> AbstractContextMan
     Path("/run/php").mkdir(exist_ok=True)
     [fpm] = map(str, Path("/usr/sbin").glob("php-fpm?*"))
     return daemon(f"exec {fpm} -F -y {FILES}/{file} {options}", "/run/php/ha-web-www.sock")
+
+
+@contextmanager
+def request_queue(sockets: list[str], arguments: list[object]) -> Iterator[None]:
+    listening = " ".join(f"--listen={one}" for one in sockets)
+    # As systemd, which starts it again when it has ended.
+    again = f"while true; do python3 -m ha_web queue {' '.join(map(str, arguments))}; done"
+    with daemon(f"exec systemd-socket-activate --setenv=PYTHONPATH {listening} sh -c '{again}'", sockets[-1]):
+        for one in sockets:
+            shutil.chown(one, "ha-web-nginx")
+        yield
+    # Its process lives on until it is idle, and would answer in the place of the next one.
+    for one in sockets:
+        Path(one).unlink()
 
 
 @contextmanager

@@ -106,6 +106,11 @@ class Application:
     uncached: list[str] = field(default_factory=list)
     ignored_cookies: list[str] = field(default_factory=list)
     ignored_parameters: list[str] = field(default_factory=list)
+    # The paths whose POSTs are limited; none where that is turned off.
+    logins: list[str] = field(default_factory=list)
+    login_rate: str = "20r/m"
+    login_burst: int = 60
+    login_exempt: list[str] = field(default_factory=list)
     # None leaves it to the settings of its virtual host.
     fast_uploads: bool | None = None
     tasks: list[dict[str, Any]] = field(default_factory=list, repr=False)

@@ -15,6 +15,7 @@ from .._apache import access, rewrites
 from .._apache.hosts import SERVER_NAME
 from .._fields import Entry, Problems, entries, is_acme, quote, quote_name
 from .._mariadb.accounts import usable
+from .._nginx.fields import COUNTS, RATE
 from .._scheduler.declaration import tasks, workers
 from . import build, kinds, settings, users
 
@@ -26,6 +27,7 @@ KEYS = (
     *("private", "access", "htaccess", "extensions", "upload_size", "cache", "login_cookies", "uncached", "revalidate"),
     *("published", "vary_headers", "vary_cookies", "ignored_cookies", "ignored_parameters", "fast_uploads"),
     *("user", "uid", "tasks", "workers", "build", "build_env", "dashboard_installs", "rewrites", "opcache_api"),
+    *("logins", "login_rate", "login_burst", "login_exempt"),
 )
 _INSIDE = re.compile(r"((?!\.{1,2}/)[A-Za-z0-9_.-]+/)+")
 _PATH = re.compile(r"/[A-Za-z0-9_./-]*")
@@ -136,6 +138,7 @@ def _application(name: str, entry: Entry) -> Application:
         ignored_parameters=entry.words("ignored_parameters", _IGNORED, "a parameter's name", "Write ref, or ad_*."),
         fast_uploads=entry.boolean("fast_uploads", True) if "fast_uploads" in entry else None,
         uncached=_urls(entry, "uncached"),
+        **_logins(entry, given),
         tasks=tasks(entry.problems, f"{entry.item}, tasks", entry.get("tasks")),
         workers=workers(entry.problems, f"{entry.item}, workers", entry.get("workers")),
     )
@@ -215,6 +218,22 @@ def _changeable(entry: Entry) -> list[str]:
 def _urls(entry: Entry, key: str) -> list[str]:
     listed = entry.words(key, _URL_PATH, "the path of a URL", "Write /data, without wildcards.")
     return [f"/{one.strip('/')}" for one in listed]
+
+
+def _logins(entry: Entry, given: Mapping[str, Any]) -> dict[str, Any]:
+    if "login_rate" in entry and kinds.is_off(entry.get("login_rate")):
+        return {}
+    paths = _urls(entry, "logins")
+    for key in ("login_rate", "login_burst", "login_exempt"):
+        if given.get(key) and not entry.get("logins"):
+            entry.problem(f"{key} is for logins, and it has none.", "Write their paths: logins: [/login].")
+    networks = [entry.problems.network(entry.item, "login_exempt", one) for one in entry.items("login_exempt")]
+    return {
+        "logins": list(dict.fromkeys(paths)),
+        "login_rate": entry.match("login_rate", RATE, "a rate", "Write 20r/m, 1r/s or false.", Application.login_rate),
+        "login_burst": entry.integer("login_burst", COUNTS, Application.login_burst),
+        "login_exempt": list(dict.fromkeys(str(one) for one in networks if one)),
+    }
 
 
 def _private(entry: Entry) -> list[str]:

@@ -22,12 +22,25 @@ BASE_KEYS = ("based_on", "moved")
 OWN_KEYS = ("uploads", "beside_uploads", "installer", "setting_format", "not_undone", "changeable")
 _FOLDERS = ("shared", "local", "writable", "shared_files")
 _PLACED = (*_FOLDERS, "files", "links")
-_PATHS = (*_FOLDERS, "public", "changeable", "private", "published", "htaccess", "hold", "uncached", "installer")
+_PATHS = (
+    *(*_FOLDERS, "public", "changeable", "private", "published", "htaccess", "hold", "uncached", "installer"),
+    "logins",
+)
 # In the folder of uploads. No URL leads into a hidden folder.
 _BESIDE = ".folders"
 # An application adds to these. Any other key replaces the kind's.
 _ADDED = (
-    *(*_FOLDERS, "private", "published", "htaccess", "secrets", "extensions", "beside_uploads"),
+    *(
+        *_FOLDERS,
+        "private",
+        "published",
+        "htaccess",
+        "secrets",
+        "extensions",
+        "beside_uploads",
+        "logins",
+        "login_exempt",
+    ),
     *("login_cookies", "vary_headers", "vary_cookies", "uncached", "ignored_cookies", "ignored_parameters"),
 )
 _MERGED = ("files", "links", "settings")

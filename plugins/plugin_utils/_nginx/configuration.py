@@ -17,11 +17,11 @@ from ...module_utils._acme_paths import CERTIFICATES, file_name
 from ...module_utils._application.model import Application
 from ...module_utils._htaccess.dumps import DUMPS
 from ...module_utils._track_paths import RELEASE_UNHEALTHY, share_away
-from . import applications, headers, page_cache, uploads
-from .fields import text
+from . import applications, headers, logins, page_cache, uploads
+from .fields import setting, text
 from .files import EVERYTHING, Left, left_to_apache, passes_to_apache
 from .model import CHALLENGES, HEALTH, Action, Declaration, Pool, Route, Settings, Site
-from .pools import STORAGE, TLS_TWIN
+from .pools import APACHE, LOGINS, STORAGE, TLS_TWIN
 from .requests import is_for_challenges, needs_tls, serves_proxies_in_plain
 from .sites import HIDDEN, SCRIPT
 
@@ -59,6 +59,7 @@ _BARE_REQUEST = (
     *headers.PASSED,
     "proxy_cache off;",
 )
+_PAGE_OR_LOGIN = "$page_or_login"
 _WHY = {STORAGE: "On shared storage, for which no worker of nginx waits.", "apache": "Apache's rules protect it."}
 
 
@@ -89,7 +90,7 @@ class Builder:
         return {
             "zones": self.zones,
             "pools": [_upstream(pool) for pool in self.declared.pools],
-            "maps": [_map("$uri", _HIDDEN, [_HIDDEN_PATH], '""'), *self._twins(), *header_maps, *self.maps],
+            "maps": [_map("$uri", _HIDDEN, [_HIDDEN_PATH], '""'), *self._to_pools(), *header_maps, *self.maps],
             "servers": servers,
             "remote": [file for tls in remote for file in (tls.certificate, tls.key)],
         }
@@ -183,6 +184,8 @@ class Builder:
             lines += applications.htaccess(
                 [one.expression for one in self._left(site) if one != Left(EVERYTHING, site.pool)], self._uploads(site)
             )
+        if raw and (limited := self._with_logins(site)):
+            lines += logins.of_server(limited, site.settings.raw, self.declared.values["raw"])
         if raw and self._cached(site):
             lines += page_cache.report(site.settings.raw)
         if raw and headers.set_by(site.settings.raw):
@@ -254,7 +257,7 @@ class Builder:
         settings = site.settings
         scripts = SCRIPT.replace("~*", "~* ", 1)
         name = f"site_{index}"
-        limits = _limits(settings, self._zone(name, settings.rate))
+        limits = self._limits(site, settings, name)
         files = [*limits, *self._expires(settings.expires)]
         by_apache = [(one, self._by_apache(one, site, limits)) for one in self._left(site)]
         if site.pool:
@@ -338,7 +341,7 @@ class Builder:
             connections=outer.connections if own.connections is None else own.connections,
             expires=own.expires or outer.expires,
         )
-        lines = _limits(settings, self._zone(f"{name}_{label}" if rate else name, settings.rate))
+        lines = self._limits(site, settings, f"{name}_{label}" if rate else name)
         if own.headers or own.cache:
             lines += self._headers(site, own.headers, cached=bool(own.cache))
         if settings.expires:
@@ -368,7 +371,7 @@ class Builder:
     def _pass(self, name: str, settings: Settings | None = None) -> list[str]:
         pool = self.pools[name]
         upgrade, read_timeout = (settings.websockets, settings.read_timeout) if settings else (False, "")
-        lines = [f"proxy_pass ${name};" if f"{name}{TLS_TWIN}" in self.pools else f"proxy_pass http://{name};"]
+        lines = [f"proxy_pass {_PAGE_OR_LOGIN if self._has_logins_apart(name) else self._url(name)};"]
         if upgrade:
             # They replace those of the level above, and must all be there.
             lines += [*headers.PASSED, *headers.checked(self.declared, settings.raw if settings else ())]
@@ -452,6 +455,16 @@ class Builder:
         served = self.declared.values["applications"].get(site.name)
         return served.application if site.pool and served and served.application.cache else None
 
+    def _with_logins(self, site: Site) -> Application | None:
+        served = self.declared.values["applications"].get(site.name)
+        return served.application if served and served.application.logins else None
+
+    def _has_logins_apart(self, pool: str) -> bool:
+        return pool == "apache" and self.pools[pool].item == APACHE and LOGINS in self.pools
+
+    def _url(self, pool: str) -> str:
+        return f"${pool}" if f"{pool}{TLS_TWIN}" in self.pools else f"http://{pool}"
+
     def _hidden(self, site: Site) -> str:
         """The variable of the hidden file that a request is for, empty where Apache must look."""
         stored = [one for one in self._left(site) if one.pool == STORAGE]
@@ -481,19 +494,29 @@ class Builder:
                 lines.append(f"add_header {name} {variable} always;")
         return lines
 
-    def _twins(self) -> Iterator[dict[str, Any]]:
+    def _to_pools(self) -> Iterator[dict[str, Any]]:
         for name in self.pools:
             twin = f"{name}{TLS_TWIN}"
             if twin in self.pools:
                 yield _map("$forwarded_proto", f"${name}", [["https", f"https://{twin}"]], f"http://{name}")
+            if self._has_logins_apart(name):
+                yield _map(logins.IS_LOGIN, _PAGE_OR_LOGIN, [['""', self._url(name)]], self._url(LOGINS))
 
-    def _zone(self, name: str, rate: str | None) -> str:
-        if not rate:
-            return ""
-        line = f"limit_req_zone $binary_remote_addr zone={name}:10m rate={rate};"
-        if line not in self.zones:
-            self.zones.append(line)
-        return name
+    def _limits(self, site: Site, settings: Settings, zone: str) -> list[str]:
+        """Of a location. One without a limit_req keeps those of raw, and that of the logins beside them."""
+        lines = []
+        if settings.rate:
+            declaration = f"limit_req_zone $binary_remote_addr zone={zone}:10m rate={settings.rate};"
+            if declaration not in self.zones:
+                self.zones.append(declaration)
+            burst = f" burst={settings.burst} nodelay" if settings.burst else ""
+            lines.append(f"limit_req zone={zone}{burst};")
+        inherits = not lines and setting([*site.settings.raw, *self.declared.values["raw"]], "limit_req")
+        if (limited := self._with_logins(site)) and not inherits:
+            lines.append(logins.limit(limited))
+        if settings.connections:
+            lines.append(f"limit_conn addresses {settings.connections};")
+        return lines
 
 
 def _unless_away(mount_point: str) -> list[str]:
@@ -527,16 +550,6 @@ def _location(
     match: str, lines: list[str], comment: str = "", item: str = "", raw: list[str] | None = None
 ) -> dict[str, Any]:
     return {"match": match, "lines": lines, "comment": comment, "item": item, "raw": raw or []}
-
-
-def _limits(settings: Settings, zone: str) -> list[str]:
-    lines = []
-    if zone:
-        burst = f" burst={settings.burst} nodelay" if settings.burst else ""
-        lines.append(f"limit_req zone={zone}{burst};")
-    if settings.connections:
-        lines.append(f"limit_conn addresses {settings.connections};")
-    return lines
 
 
 def _upstream(pool: Pool) -> dict[str, Any]:

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ...module_utils._acme_paths import NGINX_VARIABLES
-from . import headers, page_cache, uploads
+from . import headers, logins, page_cache, uploads
 from .applications import htaccess_maps, rewritten
 from .fields import block
 from .model import Declaration
@@ -78,6 +78,8 @@ def general(declared: Declaration, zones: list[str]) -> Iterator[str]:
         yield from ("", *htaccess_maps())
     for one in values["applications"].values():
         yield from rewritten(one.application)
+    if limited := [one.application for one in values["applications"].values() if one.application.logins]:
+        yield from ("", *logins.maps(limited))
     cached = [one for one in values["applications"].values() if one.application.cache]
     if cached or any(one.cache for one in settings):
         yield from ("", *_cache(declared), *(page_cache.maps(cached) if cached else ()))
@@ -172,7 +174,13 @@ def _log(values: Mapping[str, Any], raw: str) -> Iterator[str]:
 
 def _proxy(declared: Declaration) -> Iterator[str]:
     yield "# A client of HTTP/1.0 may name no host; Apache, spoken to in HTTP/1.1, insists on one."
-    yield from block("map $http_host $named_host", "default $http_host;", '"" $server_addr;')
+    yield from block("map $http_host $named_by_header", "default $http_host;", '"" $server_addr;')
+    yield "# nginx goes by a host in the request line. With the header, Apache would answer for another site."
+    yield from block(
+        "map $request $named_host",
+        r'"~^\S+ +[^/ ]+://(?<host_in_line>[^/? ]+)" $host_in_line;',
+        "default $named_by_header;",
+    )
     yield ""
     yield "proxy_http_version 1.1;"
     yield 'proxy_set_header Connection "";'

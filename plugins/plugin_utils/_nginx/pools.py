@@ -20,6 +20,8 @@ SERVER_KEYS = ("server", "weight", "backup", "max_fails", "fail_timeout", "max_c
 # The item of the pool that is Apache on this host, and the pool of what it serves from shared storage.
 APACHE = "nginx_apache_port"
 STORAGE = "apache_storage"
+# The pool of the applications' logins.
+LOGINS = "apache_logins"
 # Of the name of a pool that is asked over TLS what came over TLS.
 TLS_TWIN = "_tls"
 # Where the requests of a pool wait for which Apache has no worker.
@@ -60,11 +62,13 @@ def queue_places(values: Mapping[str, Any]) -> dict[str, int]:
 
 
 def _places(most: int, values: Mapping[str, Any]) -> dict[str, int]:
-    """Who waits for storage leaves room for pages, and both for health checks."""
-    for_storage = -(-most // 3)
-    return (
-        {"apache": max(for_storage, most - for_storage), STORAGE: for_storage} if values["shares"] else {"apache": most}
-    )
+    """Logins, and who waits for storage, leave room for pages, and all for health checks."""
+    places = {STORAGE: -(-most // 3)} if values["shares"] else {}
+    # Without the queue, one login too many would get 502.
+    queued = most and values["queue"] and any(one.application.logins for one in values["applications"].values())
+    if queued and (for_logins := whole(values["login_connections"])):
+        places[LOGINS] = for_logins
+    return {"apache": max(min(most, 1), most - sum(places.values())), **places}
 
 
 def _direct(places: int) -> int:
@@ -78,6 +82,7 @@ def _of_apache(problems: Problems, values: Mapping[str, Any]) -> Iterator[tuple[
     tls = problems.integer("nginx_apache_tls_port", "", values["apache_tls_port"], (0, PORTS[1]), 0)
     health = problems.integer("nginx_apache_health_port", "", values["apache_health_port"], (0, PORTS[1]), 0)
     most = problems.integer("nginx_apache_connections", "", values["apache_connections"], (0, 65535), 0)
+    problems.integer("nginx_login_connections", "", values["login_connections"], (0, 65535), 0)
     # PHP ends a request that takes too long, and Apache tells it 10 s later at the latest.
     time = problems.integer("ha_web_request_time", "", values["request_time"], REQUEST_TIME, 60)
     patience = f"{time + 20}s" if time else "1d"

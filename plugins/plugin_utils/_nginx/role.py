@@ -30,7 +30,7 @@ from .doubts import checks, proxies, roots, routes
 from .layout import lines
 from .model import Declaration
 from .page_cache import LOCK_SOCKETS
-from .pools import QUEUE, STORAGE, queue_places
+from .pools import LOGINS, QUEUE, STORAGE, queue_places
 from .sites import acme_sites, tls_ports
 from .transition import ports_in_transition, sites_in_transition
 from .uploads import Uploads
@@ -154,10 +154,10 @@ def _served(role: Role, apache: Role, one: Application) -> Served:
 
 
 def _queue(values: Values) -> dict[str, list[Any]]:
-    """It has both sockets even without shares: to add one would take a restart."""
+    """It has all sockets even without shares and logins: to add one would take a restart."""
     if not (places := queue_places(values)):
         return {}
-    pools, ports = ("apache", STORAGE), (values["apache_port"], values["apache_tls_port"])
+    pools, ports = ("apache", STORAGE, LOGINS), (values["apache_port"], values["apache_tls_port"])
     return {
         "sockets": [QUEUE.format(name) for name in pools],
         "arguments": [QUEUE_SOURCE, *ports, *(places.get(name, 1) for name in pools)],

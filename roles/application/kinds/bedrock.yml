@@ -7,6 +7,7 @@ moved:
   /wp-content: /app
   /wp-admin: /wp/wp-admin
   /wp-login.php: /wp/wp-login.php
+  /xmlrpc.php: /wp/xmlrpc.php
   /wp-cron.php: /wp/wp-cron.php
 public: web
 uploads: app/uploads

@@ -5,6 +5,7 @@ public: web
 front_controller: /index.php
 extensions: [mysql, apcu, curl, gd, mbstring, xml]
 revalidate: 2
+logins: [/user/login]
 upload_size: 64m
 database: true
 # They are in its database.

@@ -14,6 +14,7 @@ private: [/wp-content/wflogs]
 installer: /wp-admin/install.php
 sessions: false
 hold: [/wp-admin]
+logins: [/wp-login.php, /xmlrpc.php]
 login_cookies: [wordpress_logged_in_*, wordpress_sec_*, wordpress_rec_*, wp-postpass_*, comment_author_*,
                 woocommerce_*, wp_woocommerce_*, PHPSESSID]
 uncached: [/wp-admin, /wp-login.php, /wp-cron.php]

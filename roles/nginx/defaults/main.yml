@@ -10,6 +10,7 @@ nginx_apache_tls_port: "{{ apache_tls_port | default(8087) }}"
 nginx_apache_health_port: "{{ apache_status_port | default(8088) }}"
 nginx_apache_connections: "{{ ((apache_mpm | default({})).max_request_workers | default(300) | int * 0.9) | int
   if inventory_hostname in ha_web_topology.nodes | default([]) else 0 }}"
+nginx_login_connections: 4
 nginx_extra_ports: []
 nginx_served_by: true
 nginx_client_max_body_size: "{{ ha_web_upload_size | default('8m') }}"

@@ -73,6 +73,12 @@ argument_specs:
             long the others wait. What lies on shared storage gets a third of them, and pages the rest.
         type: int
         version_added: 0.4.0
+      nginx_login_connections:
+        description:
+          - How many of them may be C(logins) of applications. More wait in a queue of their own. 0 is no limit.
+        type: int
+        default: 4
+        version_added: 0.6.0
       nginx_apache_files:
         description:
           - Paths of URLs below which Apache serves static files too, because its rules protect them.

@@ -18,9 +18,11 @@ __nginx_steps:
     secret: true
     read_by: nginx
   # It runs only while requests wait, so nothing restarts it.
-  - template: {src: "queue.{item}.j2", dest: "/etc/systemd/system/ha-web-queue.{item}"}
-    each: [socket, service]
+  - template: {src: queue.service.j2, dest: /etc/systemd/system/ha-web-queue.service}
     present: "{{ __nginx_config.queue is truthy }}"
+  - template: {src: queue.socket.j2, dest: /etc/systemd/system/ha-web-queue.socket}
+    present: "{{ __nginx_config.queue is truthy }}"
+    restarts: ha-web-queue.socket
   - systemd_service: {name: ha-web-queue.socket, state: started, enabled: true}
     present: "{{ __nginx_config.queue is truthy }}"
   - template: {src: cache-lock.service.j2, dest: /etc/systemd/system/ha-web-cache-lock.service}

@@ -211,6 +211,25 @@ SITES = {
     "nginx_expires": {"css": "1d"},
 }
 SITES_OVERRIDING = {**SITES, "apache_allow_override": "All"}
+FEW = {"login_rate": "1r/m", "login_burst": 2}
+LOGINS = {
+    "ha_web_topology": {"nodes": {"web1": {"listeners": [], "mounts": []}}},
+    "ha_web_applications": [
+        application("usual", kind="wordpress", shared=[], cache=True),
+        application("off", kind="wordpress", shared=[], login_rate=False),
+        application("blog", kind="wordpress", shared=[], login_exempt=["127.1.0.0/16"], logins=["/account"], **FEW),
+        application("network", kind="wordpress-multisite", shared=[], **FEW),
+        application("bedrock", kind="bedrock", shared=[], **FEW),
+        *(application(name, logins=["/wp-login.php", "/xmlrpc.php"], **FEW) for name in ("routed", "raw")),
+    ],
+    "nginx_trusted_proxies": ["127.0.0.2"],
+    "nginx_raw": ["limit_req_zone $arg_also zone=also:1m rate=1r/m;"],
+    "nginx_sites": [
+        {"name": "usual", "tls": TLS, "redirect": False},
+        {"name": "routed", "routes": [{"path": "/xmlrpc.php", "pool": "apache", "rate": "1r/m", "burst": 1}]},
+        {"name": "raw", "raw": ["limit_req zone=also burst=1 nodelay;"]},
+    ],
+}
 VERIFYING = {"name": "api", "server_names": ["api.test"], "tls": TLS, "raw": ["ssl_verify_client on;"]}
 
 
@@ -222,6 +241,7 @@ def made() -> dict[str, dict[str, str]]:
         "proxied": PROXIED,
         "traffic": TRAFFIC,
         "users": USERS,
+        "logins": LOGINS,
         "sites": SITES,
         "sites-overriding": SITES_OVERRIDING,
         "verifying": {"ha_web_topology": checked_over_tls("api.test"), "nginx_sites": [VERIFYING]},
@@ -241,6 +261,7 @@ def made() -> dict[str, dict[str, str]]:
         *product(["exposure", "overriding"], ["search.json"]),
         *product(["traffic"], ["programs.json", "php-fpm.conf"]),
         ("sites", "settings.ini"),
+        *product(["logins"], ["apache2.conf", "nginx.conf", "programs.json"]),
         *product(["users"], ["apache2.conf", "nginx.conf", "php-fpm.conf"]),
     ],
 )

@@ -84,6 +84,34 @@ def test_bedrock_has_nothing_in_the_places_of_wordpress() -> None:
     assert {".env", "web/app/mu-plugins/ha-web-purge.php"} <= set(one.files)
 
 
+@pytest.mark.parametrize(
+    ("keys", "paths"),
+    [
+        ({"kind": "wordpress", "logins": "account/"}, ["/wp-login.php", "/xmlrpc.php", "/account"]),
+        ({"kind": "bedrock"}, ["/wp/wp-login.php", "/wp/xmlrpc.php"]),
+        ({"kind": "wordpress", "login_rate": "Off"}, []),
+    ],
+)
+def test_logins_add_to_those_of_the_kind(keys: dict[str, Any], paths: list[str]) -> None:
+    assert read(**keys).logins == paths
+
+
+@pytest.mark.parametrize(
+    ("keys", "words"),
+    [
+        ({"kind": "wordpress", "login_rate": 20}, "Write 20r/m, 1r/s or false."),
+        ({"kind": "wordpress", "login_rate": True}, "is not a rate"),
+        ({"kind": "wordpress", "login_burst": -1}, "login_burst"),
+        ({"kind": "wordpress", "login_exempt": "jetpack.com"}, "is neither an address nor a network"),
+        ({"logins": ["/index.php?do=login"]}, "is not the path of a URL"),
+        ({"login_rate": "1r/s"}, "Write their paths: logins: [/login]."),
+    ],
+)
+def test_wrong_limit_of_logins_is_named(keys: dict[str, Any], words: str) -> None:
+    said = report_of(short(ha_web_applications=[{**SHOP, "shared": [], **keys}]))
+    assert said.startswith("1 error") and words in said
+
+
 def test_a_network_installs_from_the_dashboard_and_bedrock_does_not() -> None:
     keys = {"administrator": ADMINISTRATOR, "dashboard_installs": True}
     assert read(kind="wordpress-multisite", **keys).changeable == read(kind="wordpress", **keys).changeable

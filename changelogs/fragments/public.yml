@@ -1,0 +1,11 @@
+---
+minor_changes:
+  - >-
+    applications - POSTs to the new key ``logins`` are limited, by default for WordPress' ``wp-login.php`` and
+    ``xmlrpc.php`` and Drupal's ``/user/login``. An address may send 60 at once and then 20 a minute to each server, and
+    gets 429 for more. At most ``nginx_login_connections`` run at once, and the others wait. Behind a CDN, set
+    ``nginx_trusted_proxies``. ``login_rate: false`` turns this off.
+security_fixes:
+  - >-
+    nginx role - a request line with one site's name and a header ``Host`` with another's reached the second site in
+    Apache, past its settings in nginx.
