@@ -454,6 +454,24 @@ renew_keys:
   instead:
     host: *name_nodes
 
+renew_secrets:
+  description: >-
+    Renews the database's passwords and the applications' secrets, and logs everybody out. See L(After a break-in,
+    break-in.md).
+  options:
+    application:
+      description: The applications. By default all, and the passwords of the scheduler and of backups too.
+      type: list
+      mistaken: *application
+    grace:
+      description: Seconds for which connections to the database may go on before they are ended.
+      type: int
+      min: 0
+      default: 30
+      explicit: true
+  instead:
+    host: All web servers get the new secrets together. For the keys between rented hosts, run lvs.ha_web.renew_keys.
+
 status:
   description: Shows the cluster on one screen, and fails if it has a fault. See L(Status and logs, status.md).
   options:

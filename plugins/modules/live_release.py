@@ -18,10 +18,11 @@ options:
   operation:
     description:
       - V(verify) requests the pages of C(warm) from PHP, past passwords and caches.
-      - V(run) runs O(command), V(install) the application's own command of that name.
+      - V(run) runs O(command), V(install) and V(log_out) the application's own commands of these names.
+      - V(renew) replaces the secret on this server. The next release's steps bring it to the others, and into files.
       - V(maintenance) shows O(page), or ends the maintenance if that is empty. V(clear_cache) forgets cached pages.
     type: str
-    choices: [verify, run, install, maintenance, clear_cache]
+    choices: [verify, run, install, log_out, renew, maintenance, clear_cache]
     required: true
   applications: {description: As JSON from P(lvs.ha_web.role#lookup)., type: str, required: true}
   command: {description: For the shell., type: str}
@@ -75,7 +76,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._application.model impo
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.node import Node
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.visit import attempts
 
-OPERATIONS = ["verify", "run", "install", "maintenance", "clear_cache"]
+OPERATIONS = ["verify", "run", "install", "log_out", "renew", "maintenance", "clear_cache"]
 LINES = 2000
 
 
@@ -97,6 +98,8 @@ def run(application: Application, release: str, given: Mapping[str, Any]) -> str
     Folders(application).require(application.mounts.values())
     if given["operation"] == "run":
         return commands.run(given["command"], release, LINES)
+    if given["operation"] == "log_out":
+        return commands.run(application.log_out, release)
     if not application.install:
         raise ReleaseError(f"{application.name} has no command install. Declare one, or an administrator.")
     return commands.hook("install", release)
@@ -108,7 +111,11 @@ def operate(application: Application, given: Mapping[str, Any], check_mode: bool
         return verify(application, release)
     if not release:
         raise ReleaseError(f"{application.name} is not on this server. Run lvs.ha_web.site first.")
-    if operation in ("run", "install"):
+    if operation == "renew":
+        if not check_mode:
+            secret.renew(application)
+        return {"changed": True}
+    if operation in ("run", "install", "log_out"):
         return {"changed": True, "output": "" if check_mode else run(application, release, given)}
     switches = operation == "maintenance"
     changed = maintenance.read(application)["page"] != given["page"] if switches else bool(application.cache)

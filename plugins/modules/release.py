@@ -32,7 +32,7 @@ options:
   plan: {description: From M(lvs.ha_web.release_plan)., type: dict}
   archive: {description: The release on the controller to send or fetch., type: str}
   into: {description: With V(fetch) a folder of the controller for the changes from the dashboard., type: str}
-  secret: {description: For a server that lacks the application's secret., type: str, default: ""}
+  secret: {description: For a server that lacks the application's newest secret., type: str, default: ""}
   leads: {description: Whether this server fills new shared folders and runs the command., type: bool, default: false}
   moment: {description: C(at) is when to switch and C(lead) the longest wait. By default at once., type: dict}
 attributes:
@@ -95,7 +95,7 @@ def take(application: Application, given: Mapping[str, Any]) -> dict[str, Any]:
         # Into the private folder of the user who has logged in.
         shutil.copyfile(store.whole_archive(application, plan["release"]), given["archive"])
     elif step == "secret":
-        return {"secret": secret.read(f"{HOMES}/{plan['secret_of']}") if plan["secret_of"] else secret.generate()}
+        return {"secret": secret.tell(f"{HOMES}/{plan['secret_of']}") if plan["secret_of"] else secret.generate()}
     elif step == "begin":
         return {"changed": node.folders.begin([Move(**one) for one in plan["moves"]])}
     elif step == "copy":

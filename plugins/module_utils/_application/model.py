@@ -72,6 +72,9 @@ class Application:
     once: str = ""
     once_back: str = ""
     once_timeout: int = 600
+    # When its secrets are renewed: a command, and a sentence.
+    log_out: str = ""
+    after_renewal: str = ""
     hold: list[str] = field(default_factory=list)
     warm: list[str] = field(default_factory=list)
     keep: int = 3

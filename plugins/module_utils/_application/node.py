@@ -13,6 +13,7 @@ moves.json                  folders whose files are being copied to another plac
 user.json                   the user that it serves with, and those whose files are being handed over
 declared.json               what the inventory has last said of it
 secret                      what its secrets are derived from
+former-secrets.json         those that a renewal has replaced
 installed                   the command install has succeeded here
 maintenance.html, .serial   the page that visitors get in its place, and when that was last switched
 restored                    the release that a backup has brought, until it is live
@@ -104,6 +105,7 @@ class Node:
         """Return the links and the document root that visitors are served by, and which obsolete folders have files."""
         known = {
             "secret": secret.fingerprint(self._application.home),
+            "former_secrets": secret.former_fingerprints(self._application.home),
             "maintenance": maintenance.read(self._application),
         }
         if not self.serving() or self._retired.exists():

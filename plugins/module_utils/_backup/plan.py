@@ -68,6 +68,7 @@ def plan(restic: Restic, found: Catalogue, request: Request) -> Plan:
     else:
         backup = found.choose(request.backup)
         made = _site(restic, backup, request)
+        made.words += _renewed_since(restic, found, backup, made)
     made.words[:0] = [f"From the backup {backup.title}, of {backup.site}:", *_words(made)]
     made.words += [f"WARNING: {gap['text']}" for gap in backup.gaps if made.databases]
     return made
@@ -150,6 +151,26 @@ def _refuse_another(restic: Restic, backup: Backup, name: str) -> None:
     home, live = restic.settings.applications[name], restic.settings.live_release(name)
     if live not in ("", backup.releases[name]):
         raise BackupError(f"The application {name} has another release than in the backup: {live}.", f"{_OVERWRITE}.")
-    both = secret.read(home) and any(one["name"] == "secret" for one in restic.nodes(backup.id, home))
-    if both and restic.run("dump", backup.id, f"{home}/secret").output.strip() != secret.read(home):
+    saved = secret.read(home) and _saved(restic, backup, home, "secret")
+    if saved and saved != secret.read(home) and not secret.was_replaced(home, saved):
         raise BackupError(f"The application {name} has other secrets than in the backup.", f"{_OVERWRITE}.")
+
+
+def _renewed_since(restic: Restic, found: Catalogue, backup: Backup, made: Plan) -> Iterator[str]:
+    """A new cluster has only the newest backup to learn it from."""
+    for name in made.releases:
+        home = restic.settings.applications[name]
+        saved = _saved(restic, backup, home, "secret")
+        later = [one for one in found.backups if one.site == backup.site and name in one.releases]
+        if saved and secret.was_replaced(home, saved):
+            yield (
+                f"NOT RESTORED: the secrets of {name}, which were renewed after this backup. If it has encrypted data "
+                f"with them, take them from {home}/{secret.FORMER}. To end the logins in its data, run renew_secrets."
+            )
+        elif saved and saved in _saved(restic, later[-1], home, secret.FORMER):
+            yield f"WARNING: the secrets of {name} were renewed after this backup, and come back. Run renew_secrets."
+
+
+def _saved(restic: Restic, backup: Backup, home: str, file: str) -> str:
+    there = any(one["name"] == file for one in restic.nodes(backup.id, home))
+    return restic.run("dump", backup.id, f"{home}/{file}").output.strip() if there else ""

@@ -11,9 +11,9 @@ import stat
 from collections.abc import Iterable
 from contextlib import closing
 from dataclasses import replace as with_changes
-from pathlib import Path, PurePosixPath
+from pathlib import PurePosixPath
 
-from .._application import maintenance, page_cache
+from .._application import maintenance, page_cache, secret
 from .._application.disk import run
 from .._application.model import Application, is_below
 from .._application.node import Node
@@ -102,10 +102,9 @@ def applications(restic: Restic, made: Plan, declared: Iterable[Application]) ->
     with scratch.folder(settings) as root:
         restic.run("restore", made.backup, f"--target={root}")
         for one in (one for one in declared if one.name in made.releases):
-            saved, release = Path(f"{root}{one.home}"), made.releases[one.name]
+            release = made.releases[one.name]
             Node(one).adopt(release, f"{root}{one.archive(release)}")
-            if (saved / "secret").exists():
-                replace(f"{one.home}/secret", (saved / "secret").read_text(encoding="utf-8"), 0o600)
+            secret.restore(one.home, f"{root}{one.home}")
         for path in (one for one in settings.generated if os.path.isdir(root + one) and not os.path.exists(one)):
             shutil.move(root + path, path)
     if made.site:

@@ -13,6 +13,7 @@ from contextlib import suppress
 from functools import partial
 from typing import IO
 
+from .._application import secret
 from .._application.model import Application
 from .._application.store import whole_archive
 from . import brick, database, repository, shares
@@ -63,7 +64,7 @@ class Saving:
             fits = kind != COMPLETE or not os.path.exists(f"{home}/restored")
             if release == settings.live_release(name) and os.path.exists(archive) and fits:
                 whole_archive(Application(name, home, gate=""), release)
-                paths += [archive, *filter(os.path.exists, [f"{home}/secret"])]
+                paths += [archive, *filter(os.path.exists, (f"{home}/{one}" for one in secret.FILES))]
                 self._saved[f"application/{name}"] = release
             elif kind == COMPLETE:
                 why = (

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
@@ -18,6 +19,7 @@ _CREATE_RECORD = (
     " ENGINE=InnoDB CHARACTER SET utf8mb4 COLLATE utf8mb4_bin"
 )
 _ALL = "ALL PRIVILEGES"
+_HASH = re.compile(r"\*[0-9A-F]{40}")
 _DEFINED = ("information_schema.views", "information_schema.triggers", ROUTINES, "mysql.event")
 
 Account = tuple[str, str]
@@ -29,7 +31,10 @@ class Change(NamedTuple):
 
 
 class Present(NamedTuple):
-    """``grants`` has each account's privileges by database, as a grant spells it."""
+    """``grants`` has each account's privileges by database, as a grant spells it.
+
+    ``hashes`` are separated by spaces: during a renewal an account has several.
+    """
 
     collations: dict[str, str]
     hashes: dict[Account, str]
@@ -43,8 +48,9 @@ def read() -> Present:
     collations = {
         row[0]: row[1] for row in query("SELECT schema_name, default_collation_name FROM information_schema.schemata")
     }
-    users = query("SELECT user, host, JSON_VALUE(priv, '$.authentication_string') FROM mysql.global_priv")
-    hashes = {(user, host): found for user, host, found in users}
+    ways = "JSON_EXTRACT(priv, '$.auth_or', '$.authentication_string')"
+    users = query(f"SELECT user, host, {ways} FROM mysql.global_priv")
+    hashes = {(user, host): " ".join(_HASH.findall(found)) for user, host, found in users}
     recorded = OWN_DATABASE in collations and query(f"SHOW TABLES FROM {OWN_DATABASE} LIKE 'accounts'")
     ours = {(row[0], row[1]) for row in query(f"SELECT user, host FROM {RECORD}")} if recorded else None
     grants: dict[Account, dict[str, list[str]]] = {one: {} for one in hashes}
@@ -105,7 +111,7 @@ def _account(present: Present, one: Account, user: Mapping[str, Any], revoke: bo
     if one not in present.hashes:
         record = f"INSERT IGNORE INTO {RECORD} VALUES ({literal(one[0])}, {literal(one[1])})"
         yield Change(f"create the user {said}", f"{record}; CREATE USER {named} {password}")
-    elif present.hashes[one] != user["hash"]:
+    elif user["hash"] not in (present.hashes[one].split() if user.get("renewing") else [present.hashes[one]]):
         yield Change(f"change the password of {said}", f"ALTER USER {named} {password}")
     if one in present.locked:
         yield Change(f"unlock the user {said}", f"ALTER USER {named} ACCOUNT UNLOCK")

@@ -16,6 +16,8 @@ RUN = "/run/ha-web-database"
 # What the programs of a member know of the cluster.
 MEMBER = f"{FOLDER}/member.json"
 SECRETS = {"secret": f"{FOLDER}/secret", "key": f"{FOLDER}/member.key", "certificate": f"{FOLDER}/member.crt"}
+# Which passwords were renewed; a copy of what the database says.
+RENEWALS = f"{FOLDER}/renewals.json"
 # keepalived gives the VIP only to a member where this holds 0.
 TRACK_FILE = f"{RUN}/unfit"
 # The next start founds the cluster, and removes this file.

@@ -15,7 +15,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from . import layout
+from . import layout, renewals
 from .sql import GaleraError, query
 
 _KEEPALIVED = "/etc/keepalived/keepalived.conf"
@@ -143,7 +143,7 @@ def answers(address: str) -> bool:
 
 def secrets() -> dict[str, str]:
     found = {name: text(path) for name, path in layout.SECRETS.items()}
-    return found if all(found.values()) else {}
+    return {**found, "renewals": renewals.read().text} if all(found.values()) else {}
 
 
 def recovered_position() -> dict[str, Any]:

@@ -174,12 +174,12 @@ def placed(one: Application, hosts: Any, pools: Any, mounts: Mapping[str, str]) 
     )
 
 
-def with_database(one: Application, vip: str, secret: str) -> Application:
+def with_database(one: Application, vip: str, secrets: Mapping[str, str]) -> Application:
     """Return it with ${DB_HOST}, ${DB_NAME}, ${DB_USER} and ${DB_PASSWORD} filled into its files."""
     if not one.database:
         return one
     name = one.database
-    return one.filled(dict(zip(DATABASE, (vip, name, name, derived_password(secret, name)))))
+    return one.filled(dict(zip(DATABASE, (vip, name, name, derived_password(secrets, name)))))
 
 
 def database_doubts(one: Application) -> Iterator[str]:

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 from urllib.parse import urlsplit
@@ -16,14 +16,18 @@ from .._php.pools import SHARED_SESSIONS
 from .._role import Role
 from . import users
 from .derived import guarded, placed, session_store, with_database
+from .renewal import Renewal
 from .settings import HOST, PURGE, URL
 
 
-def configure(role: Role) -> dict[str, Any]:
+def configure(role: Role, renews: Sequence[str] = (), php: Mapping[str, Any] | None = None) -> dict[str, Any]:
     """``chosen`` is JSON, so that modules can hide it as one secret.
 
     Only ``with_sources``, for the controller, has the sources: a git address or a build may hold a login.
+    With the configuration of ``php`` it returns the plan of a renewal, for the applications that it ``renews``.
     """
+    if php:
+        return Renewal(role, configured(role, role.applications), renews, php).plan()
     hosts, names = role.variable("apache_virtual_hosts"), role.get("names")
     wanted = [one for one in role.applications if not names or one.name in names]
     chosen = configured(role, wanted) if role.topology else []
@@ -55,8 +59,9 @@ def configured(role: Role, applications: Sequence[Application]) -> list[Applicat
     found = [replace(x, url=urls[x.name]).filled({URL: urls[x.name]}) if x.name in urls else x for x in found]
     found = [one.filled({HOST: urlsplit(one.url).netloc}) if one.url else one for one in found]
     found = [one.filled({PURGE: one.purge_file}) for one in found]
-    secret = role.variable("__mariadb_secrets", {}).get("secret")
-    return [with_database(one, role.topology["database"]["vip"], secret) for one in found] if secret else found
+    kept = role.variable("__mariadb_secrets", {})
+    vip = role.topology["database"]["vip"] if kept.get("secret") else ""
+    return [with_database(one, vip, kept) for one in found] if vip else found
 
 
 def _shares(role: Role, applications: Sequence[Application]) -> Iterator[dict[str, Any]]:

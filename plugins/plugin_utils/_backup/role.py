@@ -36,8 +36,8 @@ def configure(role: Role, *, of_playbook: bool = False, answers: Answers | None 
     if not declared:
         return {"errors": f"{declaration.VARIABLE} is not set for {role.host}. Set it for all web servers."}
     topology, given = role.topology, declared.settings
-    vip, secret = topology["database"]["vip"], role.variable("__mariadb_secrets", {}).get("secret", "")
-    login = {"host": vip, "user": BACKUP_USER, "password": derived_password(secret, BACKUP_USER)}
+    vip, secrets = topology["database"]["vip"], role.variable("__mariadb_secrets", {})
+    login = {"host": vip, "user": BACKUP_USER, "password": derived_password(secrets, BACKUP_USER)}
     sessions = role.variable("php_sessions") if role.defines("php_sessions") else None
     settings = replace(
         given,

@@ -7,11 +7,12 @@ from __future__ import annotations
 import hashlib
 import hmac
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
 from ...module_utils._galera.layout import BACKUP_USER, MEMBER_USER, OWN_DATABASE, SYSTEM_DATABASES
+from ...module_utils._galera.renewals import Record
 from .._fields import Entry, Problems, entries, quote, quote_name
 
 ALL = "ALL PRIVILEGES"
@@ -139,9 +140,14 @@ def _password(entry: Entry) -> str:
     return ""
 
 
-def derived_password(secret: str, user: str) -> str:
-    """It needs no quoting in any language."""
-    return hmac.new(secret.encode(), user.encode(), hashlib.sha256).hexdigest()[:32]
+def renewals(secrets: Mapping[str, str]) -> Record:
+    return Record.parse(secrets.get("renewals", ""))
+
+
+def derived_password(secrets: Mapping[str, str], user: str) -> str:
+    """``secrets`` are those of a member. It needs no quoting in any language."""
+    key = secrets.get("secret", "") + renewals(secrets).salts.get(user, "")
+    return hmac.new(key.encode(), user.encode(), hashlib.sha256).hexdigest()[:32]
 
 
 def password_hash(password: str) -> str:

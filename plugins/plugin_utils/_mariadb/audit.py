@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from .._topology.declared.fields import names
+from .accounts import renewals
 
 _SHOWN = 10
 
@@ -26,6 +27,12 @@ def _found(state: Mapping[str, Any], votes: int, changes: Sequence[str]) -> Iter
         yield "the database", f"has {state['votes']} votes, and {votes} are declared", "Run site.yml, when all are up."
     if changes:
         yield "databases and users", f"differ: site.yml would {_some(changes)}", "Run site.yml."
+    if unfinished := renewals(state.get("secrets", {})).unfinished:
+        yield (
+            "a renewal of secrets",
+            f"is unfinished: the former passwords of {_some([*unfinished])} may still be valid",
+            "Run renew_secrets.yml.",
+        )
     if state["unreplicated"]:
         yield (
             _some(state["unreplicated"]),

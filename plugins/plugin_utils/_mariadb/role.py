@@ -15,7 +15,7 @@ from ...module_utils._problems import report
 from .._fields import Problems, ip
 from .._role import Role
 from . import audit, secrets
-from .accounts import derived_password, password_hash, read_schemas, read_users
+from .accounts import derived_password, password_hash, read_schemas, read_users, renewals
 from .operations import recovery, switchover
 from .plan import Cluster
 from .settings import for_cluster, settings
@@ -23,6 +23,7 @@ from .settings import for_cluster, settings
 PATHS = {
     **{name.lower(): getattr(layout, name) for name in ("DATA", "SOCKET", "FOLDER", "RUN", "MEMBER", "FILTER")},
     **{name.lower(): getattr(layout, name) for name in ("TRACK_FILE", "BOOTSTRAP", "STANDBY", "WAITING", "FIGURES")},
+    "renewals": layout.RENEWALS,
     **layout.SECRETS,
 }
 
@@ -45,10 +46,10 @@ def configure(
         return {"problems": audit.problems(audited, len(voters), **more)}
     if len(voters) % 2 == 0 and voters:
         problems.add("mariadb_members", f"makes {len(voters)} votes.", "Add a member, or one of mariadb_arbitrators.")
-    secret = role.variable("__mariadb_secrets", {}).get("secret", "")
+    kept = role.variable("__mariadb_secrets", {})
     vip = problems.literal("mariadb_vip", role["vip"]) if role["vip"] else ""
     peers = list(filter(None, [*members.values(), vip]))
-    users = [*_users(problems, role, secret), _member_user(secret, peers)]
+    users = [*_users(problems, role, kept), _member_user(kept, peers)]
     sized = for_cluster(role.topology, memory_mib, "web" in role.node.get("tiers", ()))
     found = {
         "paths": PATHS,
@@ -65,7 +66,7 @@ def configure(
             "vip": vip,
             "peers": {name: address for name, address in members.items() if name != role.host},
             "arbitrators": [address for name, address in voters.items() if name not in members],
-            "login": {"user": layout.MEMBER_USER, "password": derived_password(secret, "")},
+            "login": {"user": layout.MEMBER_USER, "password": derived_password(kept, "")},
             "reserve_mib": problems.integer("mariadb_disk_reserve", "", role["disk_reserve"], (0, 2**30), 0),
         },
     }
@@ -85,14 +86,15 @@ def _addresses(problems: Problems, variable: str, value: Mapping[str, Any]) -> d
     return found
 
 
-def _users(problems: Problems, role: Role, secret: str) -> list[dict[str, Any]]:
+def _users(problems: Problems, role: Role, kept: Mapping[str, str]) -> list[dict[str, Any]]:
     """Those of the cluster, which the topology has checked, and the role's own."""
     found = []
     if declared := role.topology.get("database", {}).get("users"):
         given = {x.name: x.password for _entry, x in read_users(Problems(), "", role.variable("ha_web_database_users"))}
         for one in declared:
-            password = given.get(one["name"]) or derived_password(secret, one["name"])
+            password = given.get(one["name"]) or derived_password(kept, one["name"])
             found.append(_user(one["name"], password, one["clients"], one["databases"], one["privileges"]))
+            found[-1]["renewing"] = one["name"] in renewals(kept).unfinished
             if one["name"] == layout.BACKUP_USER:
                 found[-1]["grants"][layout.ROUTINES] = ["SELECT"]
     for entry, user in read_users(problems, "mariadb_users", role["users"]):
@@ -117,9 +119,9 @@ def _user(
     }
 
 
-def _member_user(secret: str, peers: Sequence[str]) -> dict[str, Any]:
+def _member_user(kept: Mapping[str, str], peers: Sequence[str]) -> dict[str, Any]:
     """Members ask each other for their state as this user. It can write the rows of a rehearsal."""
-    return _user(layout.MEMBER_USER, derived_password(secret, ""), peers, [layout.OWN_DATABASE], ["INSERT"])
+    return _user(layout.MEMBER_USER, derived_password(kept, ""), peers, [layout.OWN_DATABASE], ["INSERT"])
 
 
 def _host(client: str) -> str:
@@ -137,7 +139,9 @@ def _plan(
         return {**found, "errors": _errors(problems, "the database")}
     # A serving member's secrets come first: another's may be left from an earlier cluster.
     keepers = [*cluster.having("serving"), *cluster.having("cluster"), *cluster.answers]
-    stored = next(filter(None, (cluster.answers[host]["secrets"] for host in keepers)), None)
+    kept = [one for host in keepers if (one := cluster.answers[host]["secrets"])]
+    alike = (one for one in kept if one["secret"] == kept[0]["secret"])
+    stored = max(alike, key=lambda one: renewals(one).serial, default=None)
     return {
         "errors": _errors(cluster.problems(), "the database"),
         **{key: getattr(cluster, key) for key in ("writer", "founder", "first", "order")},

@@ -55,16 +55,20 @@ def problems(values: Mapping[str, Any], pools: Sequence[Pool]) -> Iterator[Probl
 
 def scripts(role: Role, values: Mapping[str, Any], pools: Sequence[Pool]) -> Iterator[dict[str, Any]]:
     """Yield what the script of each pool holds. All pools have one login, and a key each."""
-    secret = role.variable("__mariadb_secrets", {}).get("secret", "")
+    secrets = role.variable("__mariadb_secrets", {})
     for pool in pools:
         owner = named(values["pools"], pool.name).get("sessions_of") or pool.name
+        key_name = f"sessions of {owner} as {pool.user}"
         yield {
+            "pool": pool.name,
+            "key_name": key_name,
+            "former_files": f"{values['sessions']['path']}/{pool.name}",
             "path": _script(pool.name),
             "group": pool.group,
             "vip": role.topology.get("database", {}).get("vip", ""),
             "database": SESSIONS_DATABASE,
-            "password": derived_password(secret, SESSIONS_DATABASE),
-            "key": derived_password(secret, f"sessions of {owner} as {pool.user}"),
+            "password": derived_password(secrets, SESSIONS_DATABASE),
+            "key": derived_password(secrets, key_name),
             "lifetime": pool.session_minutes * 60,
             "lock_wait": whole(values["sessions"].get("lock_wait")) or _LOCK_WAIT_S,
             "then": values["prepended"].get(pool.name, ""),

@@ -240,7 +240,13 @@ def _maintenance(seen: Seen) -> Mapping[str, Any]:
 
 def _differs(seen: Seen, host: str) -> list[str]:
     missed = seen[host]["maintenance"]["page"] != _maintenance(seen)["page"]
-    return [*seen[host]["differs"], *(["maintenance"] if missed else [])]
+    outdated = seen[host]["secret"] in replaced_secrets(seen)
+    return [*seen[host]["differs"], *(["maintenance"] if missed else []), *(["its secret"] if outdated else [])]
+
+
+def replaced_secrets(seen: Seen) -> set[str]:
+    """Return the fingerprints of those that any server knows to have been renewed."""
+    return {one for said in seen.values() for one in said["former_secrets"]}
 
 
 def _rolled_back(application: Application, last: Plan, named: str) -> Plan:

@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from ...module_utils._application.model import Application, ReleaseError
-from .plan import Plan, Seen
+from .plan import Plan, Seen, replaced_secrets
 from .rename import ONE_AT_A_TIME, Rename
 
 
@@ -17,17 +17,22 @@ def with_secret(made: Plan, application: Application, seen: Mapping[str, Seen], 
     own = seen[application.name]
     if not application.secrets:
         return made
-    if len({said["secret"] for said in own.values()} - {""}) > 1:
+    if len({own[host]["secret"] for host in _holders(own)}) > 1:
         listed = ", ".join(f"{host} has {said['secret']}" for host, said in own.items() if said["secret"])
         raise ReleaseError(
             f"its servers have different secrets: {listed}. Keep {application.home}/secret on those whose data is "
             "right, and move it away on the others."
         )
-    if all(own[host]["secret"] for host in made.working):
+    if set(made.working) <= set(_holders(own)):
         return made
-    holders = ((host, name) for name in (made.name, *former) for host, said in seen[name].items() if said["secret"])
+    holders = ((host, name) for name in (made.name, *former) for host in _holders(seen[name]))
     holder, name = next(holders, (made.working[0], ""))
     return replace(made, secret_holder=holder, secret_of=name)
+
+
+def _holders(seen: Seen) -> list[str]:
+    """Return the servers that have a secret, and have missed no renewal."""
+    return [host for host, said in seen.items() if said["secret"] not in ("", *replaced_secrets(seen))]
 
 
 def former_names(applications: Sequence[Application], seen: Mapping[str, Seen], rename: Rename) -> dict[str, list[str]]:

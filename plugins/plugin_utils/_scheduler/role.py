@@ -25,9 +25,9 @@ def configure(role: Role) -> dict[str, Any]:
     applications = [x for x in configured(role, role.applications) if x.tasks or x.workers or x.name in purged]
     listed = role.variable(declaration.VARIABLE) or []
     own = declaration.tasks(Problems(), declaration.VARIABLE, listed, with_user=True) + scheduled_tasks(role)
-    secret = role.variable("__mariadb_secrets", {}).get("secret", "")
+    secrets = role.variable("__mariadb_secrets", {})
     vip = role.topology["database"]["vip"]
-    login = {"host": vip, "user": SCHEDULER_DATABASE, "password": derived_password(secret, SCHEDULER_DATABASE)}
+    login = {"host": vip, "user": SCHEDULER_DATABASE, "password": derived_password(secrets, SCHEDULER_DATABASE)}
     settings = {
         "host": role.host,
         "hosts": list(role.topology["groups"]["web"]),

@@ -46,4 +46,10 @@ install: |
 # Pages that it has cached are older than this file, and so are made anew.
 once: &expire touch conf/local/local.php
 once_back: *expire
+# It makes new salts for its cookies. Plugins may have encrypted data with the former ones.
+log_out: |
+  for salt in data/meta/_htcookiesalt data/meta/_htcookiesalt2; do
+    test ! -e "$salt" || mv --backup=numbered "$salt" "$salt.former"
+  done
+after_renewal: Plugins that encrypt with its salts find the former ones in data/meta/_htcookiesalt*.former.
 hold: []

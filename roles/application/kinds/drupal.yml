@@ -51,6 +51,9 @@ once: |
   php vendor/drush/drush/drush.php cache:rebuild
 once_back: php vendor/drush/drush/drush.php cache:rebuild
 not_undone: Older modules may not run on the tables of newer ones. Then restore a backup of the database.
+log_out: |
+  php vendor/drush/drush/drush.php php:eval '$database = Drupal::database();
+  if ($database->schema()->tableExists("sessions")) { $database->delete("sessions")->execute(); }'
 tasks:
   - {name: cron, schedule: "*/15 * * * *", command: php vendor/drush/drush/drush.php cron}
 

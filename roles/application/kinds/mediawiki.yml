@@ -73,6 +73,8 @@ install: |
   php maintenance/rebuildtextindex.php
 once: php maintenance/update.php --quick
 not_undone: An older MediaWiki may not run on the tables of a newer one. Then restore a backup of the database.
+log_out: php maintenance/resetUserTokens.php --nowarn
+after_renewal: Revoke its users' bot passwords.
 # No worker: a release would cut the job under way, and it waits for a task.
 tasks:
   - {name: jobs, schedule: "* * * * *", command: php maintenance/runJobs.php --maxtime=45}

@@ -38,6 +38,10 @@ once: &upgrade php .ha-web-wordpress.php upgrade
 # It asks for an update wherever the database has another version than the code, also a later one.
 once_back: *upgrade
 not_undone: WordPress before 6.8 cannot check the password of anybody who has logged in with 6.8 or later.
+log_out: php .ha-web-wordpress.php log-out
+after_renewal: >-
+  Revoke the application passwords in its users' profiles. Plugins that encrypt with its salts, as for mail or second
+  factors, must be set up again.
 tasks:
   - {name: cron, schedule: "* * * * *", command: php .ha-web-wordpress.php cron}
 

@@ -15,6 +15,9 @@ __mariadb_steps:
         - {path: "{{ __mariadb_paths.key }}", content: "{{ __mariadb_secrets.key }}", mode: "0640"}
         - {path: "{{ __mariadb_paths.certificate }}", content: "{{ __mariadb_secrets.certificate }}", mode: "0640"}
       secret: true
+    - copy: {content: "{item}", dest: "{{ __mariadb_paths.renewals }}", mode: "0600"}
+      each: "{{ [__mariadb_secrets.renewals | default('')] | select }}"
+      secret: true
     # The writer's own clients connect from the VIP. When that leaves, those that still wait must take another address.
     - sysctl: {sysctl_file: /etc/sysctl.d/60-ha-web-mariadb.conf, values: {net.ipv4.ip_dynaddr: 1}}
     - template: {src: tmpfiles.conf.j2, dest: "{{ __mariadb_tmpfiles }}"}

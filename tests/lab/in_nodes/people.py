@@ -84,8 +84,8 @@ class Browser:
         self.send("/wp-login.php", log=USER, pwd=PASSWORD)
         self.nonce = self.ask("/wp-admin/admin-ajax.php?action=rest-nonce").decode()
 
-    def read(self) -> str:
-        if b"</html>" not in self.ask("/"):
+    def read(self, headers: dict[str, str] | None = None) -> str:
+        if b"</html>" not in self.ask("/", headers=headers):
             raise RefusedError("half a page")
         return ""
 
@@ -156,6 +156,7 @@ def use(address: str, upload: str, name: str, habits: str) -> None:
         "session": lambda _number: visitor.count("in=session"),
         "flock": lambda _number: visitor.count(f"in=flock&name={name}"),
         "page": lambda _number: visitor.read(),
+        "uncached": lambda _number: visitor.read({"Cookie": "ha_web_uncached=1"}),
         "post": lambda number: editor.post(f"{name}-{number}", status),
         "upload": lambda number: editor.upload(f"{name}-{number}"),
     }

@@ -92,7 +92,7 @@ class Servers:
             whole_archive(self.application(made["holder"]), made["release"]) if made["holder"] else made["archive"]
         )
         nodes = list(map(self.node, made["switching"]))
-        told = made["secret_holder"] and (secret.read(str(self.home(made["secret_holder"]))) or secret.generate())
+        told = made["secret_holder"] and (secret.tell(str(self.home(made["secret_holder"]))) or secret.generate())
         try:
             for host in made["working"]:
                 self.node(host).prepare(made, archive if host in made["lacking"] else "", host == "a", told)

@@ -1,7 +1,7 @@
 <?php
 // SPDX-License-Identifier: GPL-3.0-or-later
 // SPDX-FileCopyrightText: The lvs.ha_web authors
-// The commands of WordPress' kinds: install, install-network, upgrade and cron.
+// The commands of WordPress' kinds: install, install-network, upgrade, cron and log-out.
 // WordPress must be loaded outside of functions, and once for each site of a network.
 namespace HaWeb;
 
@@ -114,7 +114,7 @@ function finish(string $command): void
     $loaded || print "\nWordPress has not loaded. Is it installed, and does its database answer?\n";
     if (function_exists('did_action') && did_action('muplugins_loaded') && !getenv('HA_WEB_SITE')) {
         make_folders();
-        if (is_multisite() && $command !== 'install') {
+        if (is_multisite() && !in_array($command, ['install', 'log-out'])) {
             $good = on_other_sites($command) && $good;
         }
     }
@@ -142,6 +142,8 @@ require HA_WEB_CORE . '/wp-load.php';
 require ABSPATH . 'wp-admin/includes/upgrade.php';
 if (HA_WEB_COMMAND === 'upgrade') {
     upgrade();
+} elseif (HA_WEB_COMMAND === 'log-out') {
+    \WP_Session_Tokens::destroy_all_for_all_users();
 } else {
     // It would request a page of its own, which is not live yet.
     add_filter('pre_http_request', fn () => new \WP_Error());

@@ -18,6 +18,7 @@ from . import settings
 LEASE_S = 60
 _PAUSE_S = 30
 _TIMEOUT_S = 4
+_ACCESS_DENIED = 1045
 _TABLES = {
     "tasks": "name VARCHAR(191) PRIMARY KEY, planned BIGINT NOT NULL, host VARCHAR(255) NOT NULL,"
     " lease BIGINT NOT NULL, last_host VARCHAR(255), last_started BIGINT, last_seconds DOUBLE, last_problem TEXT,"
@@ -130,6 +131,9 @@ class Store:
             with suppress(AttributeError, *self._errors):
                 self._connection.close()
             self._connection = None
+            if self._login and error.args[:1] == (_ACCESS_DENIED,):
+                # A run may outlast a renewal of the password.
+                self._login = settings.load().database or self._login
             raise StoreError(str(error.args[-1] if error.args else error)) from error
         return cursor
 
