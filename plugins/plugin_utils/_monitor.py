@@ -6,11 +6,11 @@ from __future__ import annotations
 
 import hashlib
 import hmac
+import json
 import re
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import asdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from typing import Any
-from urllib.parse import urlsplit
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
@@ -20,9 +20,9 @@ from ..module_utils._track_paths import keepalived_weighs
 from . import _certificates
 from ._fields import Entry, Problems, ip, mappings, quote, quote_name
 from ._inventory import plain
-from ._role import Role
+from ._monitor_alerts import read_alerts, visits
+from ._role import Role, UnavailableError
 from ._topology.database.tier import ROUTER
-from ._topology.declared.mail import read_mail
 from ._topology.model import endpoint
 from ._topology.tiers import NODE_EXPORTER
 
@@ -49,24 +49,66 @@ _SIZE = re.compile(r"[1-9][0-9]*[MGT]B")
 
 def configure(role: Role, credentials: Mapping[str, str] | None = None) -> dict[str, Any]:
     """Return the errors and, given the secret and the first user's password or hash, the host's configuration."""
-    declared = {**role, "mail_relay": role.variable("ha_web_mail_relay")}
+    declared = _declared(role)
     errors = monitor_errors(declared)
     if errors or credentials is None:
         return {"errors": errors}
     preempt = boolean(role.other("keepalived")["preempt"], strict=False)
     values = {**declared, "preempt": preempt, "version": role.variable("__monitor_version")}
     made = monitor_configuration(role.topology, role.topology["groups"], role.host, values)
+    found = Problems()
+    alerts = read_alerts(found, declared)
+    if alerts.heartbeat:
+        pages = _visits(role, found, alerts.heartbeat["pages"])
+        made["service"]["heartbeat"] = {"interval": alerts.heartbeat["interval"], "visits": pages}
+    channels = alerts.secrets if made["service"]["page"] else {}
     first = {"name": FIRST_USER, "password": credentials["password"], "password_hash": credentials["hash"]}
     users = role["users"] or [first]
     return {
-        "errors": "",
+        "errors": _report(found.found),
         **made,
+        "channels": [{"name": name, "secrets": f"{json.dumps(one)}\n"} for name, one in channels.items()],
+        "checks_certificates": any(one.get("tls") != "none" for one in channels.values()),
         "passwords": {one["name"]: one["password"] for one in users if one.get("password")},
         "hashes": {one["name"]: one["password_hash"] for one in users if one.get("password_hash")},
         "tls_files": _tls_files(role["certificate"], role["key"]) if role["certificate"] else [],
         # To listen on VIPs that another director holds.
         "sysctl": {f"net.ipv{6 if ':' in vip else 4}.ip_nonlocal_bind": 1 for vip in made["addresses"][1:]},
     }
+
+
+def check_cluster(role: Role, found: Problems) -> None:
+    """Add the pages of the heartbeat to which no service leads."""
+    if pages := read_alerts(Problems(), _declared(role)).heartbeat.get("pages"):
+        _visits(role, found, pages)
+
+
+def doubts(role: Role) -> Iterator[Problem]:
+    """Yield why nobody may be told."""
+    declared = _declared(role)
+    mail = declared["mail"]
+    if mail and not declared["mail_relay"] and not (isinstance(mail, dict) and mail.get("relay")):
+        yield Problem(
+            "monitor_mail",
+            "alerts go to a mail server on 127.0.0.1, and the collection installs none without a relay.",
+            "Set ha_web_mail_relay. If the hosts have a mail server of their own, add relay: localhost.",
+        )
+
+
+def _declared(role: Role) -> dict[str, Any]:
+    return {**role, "mail_relay": role.variable("ha_web_mail_relay")}
+
+
+def _visits(role: Role, found: Problems, pages: Sequence[Any]) -> list[dict[str, Any]]:
+    """Where only web servers can read the applications, their front pages are requested."""
+    topology = plain(role.topology)
+    with suppress(UnavailableError):
+        return visits(found, topology, pages, role.applications, role.variable("apache_virtual_hosts"))
+    return visits(found, topology, pages)
+
+
+def _report(found: Sequence[Problem]) -> str:
+    return report(found, "the settings of the monitor", "nothing was changed") if found else ""
 
 
 def _tls_files(certificate: str, key: str) -> list[dict[str, str]]:
@@ -83,7 +125,7 @@ def monitor_errors(values: Mapping[str, Any]) -> str:
         names = known.get("names") or ()
         on_nodes = "If the files are on a node, as certbot's are, copy them here: the monitor has no remote."
         found += _certificates.against("monitor_certificate", known["certificate"], known["key"], names, on_nodes)
-    return report(found, "the settings of the monitor", "nothing was changed") if found else ""
+    return _report(found)
 
 
 def monitor_configuration(
@@ -139,26 +181,8 @@ def problems(values: Mapping[str, Any]) -> list[Problem]:
         found.add(
             f"monitor_{present}", f"there is no monitor_{missing}.", "Set both, or neither for a self-signed one."
         )
-    _mail(found, values)
+    read_alerts(found, values)
     return found.found
-
-
-def _mail(found: Problems, values: Mapping[str, Any]) -> dict[str, Any]:
-    """Return who is told of faults, and through which relay; empty if nobody is."""
-    if not (value := values.get("mail")):
-        return {}
-    declared = value if isinstance(value, dict) else {"to": value}
-    if "relay" not in declared and (usual := values.get("mail_relay")):
-        try:
-            relay = urlsplit(f"//{usual}")
-            declared = {"relay": relay.hostname, "port": relay.port or 25, **declared}
-        except ValueError:
-            found.add("ha_web_mail_relay", f"{quote(usual)} is not a server.", "Write HOST or HOST:25.")
-    if not (mail := read_mail(found, declared, "monitor_mail")):
-        return {}
-    if ":" in mail.relay and not ip(mail.relay):
-        found.add("monitor_mail", f"relay {quote(mail.relay)} is not a host.", "Write {relay: HOST, port: 25}.")
-    return asdict(mail)
 
 
 def _user(found: Problems, item: str, declared: dict[str, Any], names: set[str], pam: str) -> None:
@@ -243,10 +267,20 @@ def monitor_urls(topology: Mapping[str, Any]) -> list[str]:
     return [url(address, monitor["port"]) for address in dict.fromkeys([*vips, *(one[0] for one in found)])]
 
 
-def _origin(topology: Mapping[str, Any]) -> dict[str, str]:
-    """Return what a mail says of its cluster. All overlays have the same VIP."""
+def _alerts(topology: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return what is no secret of mail and webhook."""
+    alerts = read_alerts(Problems(), values)
+    if not alerts.secrets:
+        return {}
+    # What a message says of its cluster. All overlays have the same VIP.
     entrances = topology["overlay"]["entrances"]
-    return {"url": monitor_urls(topology)[0], **({"cluster": entrances[0]} if entrances else {})}
+    origin = {"url": monitor_urls(topology)[0], **({"cluster": entrances[0]} if entrances else {})}
+    return {
+        **({"mail": {**alerts.mail, **origin}} if alerts.mail else {}),
+        **({"webhook": origin} if "webhook" in alerts.secrets else {}),
+        "reminder": alerts.reminder,
+        "channels_folder": "/etc/ha-web-monitor/channels",
+    }
 
 
 def configuration(
@@ -291,7 +325,7 @@ def configuration(
         "standby_file": topology["standby_file"],
         "shares": [{"path": one["mount"], "server": one["server"]} for one in topology["shares"]],
         **({"database_vip": database["vip"]} if database["members"] else {}),
-        **({"mail": {**mail, **_origin(topology)}} if (mail := _mail(Problems(), values)) else {}),
+        **_alerts(topology, values),
         **({"scheduler": True} if topology["scheduler"]["version"] else {}),
         **({"floating_address": floating} if (floating := topology["overlay"]["floating_address"]) else {}),
         "volumes": [volume_of(one["share"]) for one in topology["replicated_storage"]["volumes"]],

@@ -37,6 +37,7 @@ class Visit:
     pages: list[str]
     guarded: list[str]
     installer: str
+    page_s: float = _PAGE_S
 
 
 def attempts() -> Iterator[None]:
@@ -51,15 +52,19 @@ def judge(visit: Visit, page: str) -> tuple[str, str]:
     """Return ok, warning or error, and what has happened. Raises UnreachableError."""
     level = words = ""
     for _attempt in attempts():
-        try:
-            level, words = _verdict(visit, *_follow(visit, page))
-        except (OSError, HTTPException) as error:
-            # It may have asked for a client's certificate.
-            level = "warning" if isinstance(error, ssl.SSLError) else "error"
-            words = f"{page} does not answer: {error}"
+        level, words = look(visit, page)
         if level != "error":
             break
     return level, f"{visit.name}: {visit.url}{words}"
+
+
+def look(visit: Visit, page: str) -> tuple[str, str]:
+    """The same, at once and without the application's name and URL."""
+    try:
+        return _verdict(visit, *_follow(visit, page))
+    except (OSError, HTTPException) as error:
+        # It may have asked for a client's certificate.
+        return "warning" if isinstance(error, ssl.SSLError) else "error", f"{page} does not answer: {error}"
 
 
 def _verdict(visit: Visit, page: str, status: int) -> tuple[str, str]:
@@ -92,7 +97,7 @@ def _request(visit: Visit, page: str) -> tuple[int, str]:
             connection.sock = socket.create_connection((visit.address, visit.port), _CONNECT_S)
         except OSError as error:
             raise UnreachableError(f"{visit.address} port {visit.port}: {error.strerror or error}") from error
-        connection.sock.settimeout(_PAGE_S)
+        connection.sock.settimeout(visit.page_s)
         if visit.tls:
             # The role nginx has checked the certificate, whose authority this host need not know.
             context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)

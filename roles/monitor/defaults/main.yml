@@ -10,3 +10,6 @@ monitor_retention: 15d
 monitor_retention_size: 1GB
 monitor_alertmanagers: []
 monitor_mail: ""
+monitor_webhook: ""
+monitor_reminder: {critical: 4h, warning: 24h}
+monitor_heartbeat: ""

@@ -234,6 +234,21 @@ groups:
         for: 30s
         labels: {severity: warning}
         annotations: *words
+      - alert: HaWebWebhookFailing
+        expr: max without (text, remedy) (ha_web_finding{code="webhook_failing"})
+        for: 30s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebHeartbeatFailing
+        expr: max without (text, remedy) (ha_web_finding{code="heartbeat_failing"})
+        for: 30s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebHeartbeatStopped
+        expr: max without (text, remedy) (ha_web_finding{code="heartbeat_stopped"})
+        for: 30s
+        labels: {severity: critical}
+        annotations: *words
       - alert: HaWebNodeDown
         expr: max without (text, remedy) (ha_web_finding{code="node_down"})
         for: 15s

@@ -53,11 +53,33 @@ argument_specs:
       monitor_mail:
         description:
           - Who gets a mail when a fault lasts, and when it is over. An address such as C(ops@example.org), or a list.
-          - Or a mapping with C(to), and optionally C(from), C(relay) and C(port). The relay is by default
-            C(ha_web_mail_relay), or else the host's own mail server.
+          - Or a mapping with C(to), and optionally C(from). Mail goes through C(ha_web_mail_relay), or else the host's
+            own mail server. C(relay) names another one, with C(port), C(user), C(password), C(tls) and C(ca).
         type: raw
         default: ""
         version_added: 0.5.0
+      monitor_webhook:
+        description:
+          - A secret URL that gets the same messages as O(monitor_mail).
+          - Or a mapping with C(url), and optionally a bearer C(token) and C(format), which is C(slack), C(discord),
+            C(ntfy) or C(json).
+        type: raw
+        default: ""
+        version_added: 0.6.0
+      monitor_reminder:
+        description: How often mail and webhook remind of faults that last, such as C(30m), C(4h) or C(1d), or C(false).
+          One value, or one for each severity.
+        type: raw
+        default: {critical: 4h, warning: 24h}
+        version_added: 0.6.0
+      monitor_heartbeat:
+        description:
+          - A secret URL outside the cluster that is requested as long as visitors get their pages.
+          - Or a mapping with C(url), and optionally a bearer C(token), C(interval) (60 seconds) and C(pages), the URLs
+            that must work. By default that is one page of each application.
+        type: raw
+        default: ""
+        version_added: 0.6.0
   secret:
     short_description: Load the monitor's secret, and derive that of the web servers
     version_added: 0.3.0

@@ -28,10 +28,24 @@ __monitor_steps:
       restarts: ha-web-monitor-front
       when: "{{ monitor_pam_service | length > 0 }}"
 
+    # The URLs and logins of mail, webhook and heartbeat.
+    - apt: {name: [ca-certificates]}
+      when: "{{ __monitor_config.checks_certificates }}"
+    - file: {path: "{{ __monitor_channels_folder }}", state: directory, group: ha-web-monitor, mode: "0750"}
+      purge: "*"
+    - copy:
+        content: "{item[secrets]}"
+        dest: "{{ __monitor_channels_folder }}/{item[name]}.json"
+        group: ha-web-monitor
+        mode: "0640"
+      each: "{{ __monitor_config.channels }}"
+      secret: true
+      restarts: ha-web-monitor-{item[name]}
+
     # The service.
     - template: {src: config.json.j2, dest: "{{ __monitor_folder }}/config.json", group: ha-web-monitor, mode: "0640"}
       read_by: ha-web-monitor
-      restarts: &mailer "{{ ['ha-web-monitor-mail'] if __monitor_mails else [] }}"
+      restarts: "{{ __monitor_channels }}"
     - copy:
         content: "{{ __monitor_secret }}\n"
         dest: "{{ __monitor_folder }}/secret"
@@ -47,9 +61,10 @@ __monitor_steps:
       restarts: ha-web-monitor.socket
     - template: {src: ha-web-monitor.service.j2, dest: /etc/systemd/system/ha-web-monitor.service}
       restarts: ha-web-monitor
-    - template: {src: ha-web-monitor-mail.service.j2, dest: /etc/systemd/system/ha-web-monitor-mail.service}
-      restarts: *mailer
-      present: "{{ __monitor_mails }}"
+    - template: &channel {src: ha-web-monitor-channel.service.j2, dest: "/etc/systemd/system/{item}.service"}
+      each: "{{ __monitor_channels }}"
+      restarts: "{item}"
+    - {template: *channel, each: "{{ __monitor_unused_channels }}", present: false}
     - template: {src: logrotate.j2, dest: /etc/logrotate.d/ha-web-monitor}
 
     # The page and its front, which listens on VIPs that another director holds, also to test its configuration.
@@ -91,9 +106,10 @@ __monitor_steps:
       each: [ha-web-monitor.socket, ha-web-monitor, ha-web-monitor-front]
     - systemd_service: {name: prometheus, state: started, enabled: true}
       when: "{{ __monitor_page }}"
-    - systemd_service: {name: ha-web-monitor-mail, state: started, enabled: true}
+    - systemd_service: &running {name: "{item}", state: started, enabled: true}
+      each: "{{ __monitor_channels }}"
       program: /usr/local/bin/ha-web
-      present: "{{ __monitor_mails }}"
+    - {systemd_service: *running, each: "{{ __monitor_unused_channels }}", present: false}
   users:
     - template: {src: users.j2, dest: "{{ __monitor_users_file }}", group: "{{ __monitor_web_user }}", mode: "0640"}
       secret: true
@@ -122,7 +138,11 @@ __monitor_hosts: "{{ (__monitor_pages + ha_web_topology.directors | map(attribut
 __monitor_first: "{{ (__monitor_hosts + ha_web_topology.groups.all + [inventory_hostname])
   | select('in', ansible_play_batch) | first }}"
 __monitor_page: "{{ inventory_hostname in __monitor_pages }}"
-__monitor_mails: "{{ __monitor_page and 'mail' in __monitor_config.service }}"
+# The units that tell people.
+__monitor_channels: "{{ __monitor_config.channels | map(attribute='name') | map('regex_replace', '^', 'ha-web-monitor-')
+  | list }}"
+__monitor_unused_channels: "{{ ['ha-web-monitor-mail', 'ha-web-monitor-webhook', 'ha-web-monitor-heartbeat']
+  | reject('in', __monitor_channels) | list }}"
 __monitor_director: "{{ inventory_hostname in groups['directors'] }}"
 __monitor_port: "{{ ha_web_topology.monitor.port }}"
 __monitor_address: "{{ ha_web_topology.nodes[inventory_hostname].management_address }}"
@@ -154,13 +174,14 @@ __monitor_folder: /etc/ha-web-monitor
 __monitor_tls: "{{ __monitor_folder }}/tls"
 __monitor_peers: "{{ __monitor_tls }}/peers"
 __monitor_users_file: "{{ __monitor_folder }}/users"
+__monitor_channels_folder: "{{ __monitor_folder }}/channels"
 __monitor_share: /usr/share/ha-web-monitor
 __monitor_state: /var/lib/ha-web-monitor
 __monitor_logs: /var/log/ha-web-monitor
 __monitor_socket: /run/ha-web-monitor/service.sock
 __monitor_run: /run/ha-web-monitor-front
 __monitor_prometheus_unit: /etc/systemd/system/prometheus.service.d/ha-web.conf
-__monitor_mail_textfile: /var/lib/prometheus/node-exporter/ha_web_mail.prom
+__monitor_channel_textfile: /var/lib/prometheus/node-exporter/ha_web_%j.prom
 __monitor_rules: /etc/prometheus/ha-web.rules.yml
 # Not www-data: PHP on the same host could tell the service that it is an operator.
 __monitor_web_user: ha-web-monitor-front

@@ -12,6 +12,7 @@ _USAGE = """usage: ha-web COMMAND [--help]
   status             show the whole cluster, and what to do about its faults
   logs               show or follow this host's logs of an application or a tier
   backup             list, make and prove backups
+  test-alert         try the monitor's mail, webhook and heartbeat
   acme               show and order certificates
   test-mail          send a mail through the relay
   floating-address   ask the provider where it is, or take it
@@ -22,6 +23,7 @@ COMMANDS = {
     "status": "status.command",
     "logs": "logs.command",
     "backup": "backup",
+    "test-alert": "monitor.trial",
     "acme": "acme.commands",
     "test-mail": "mail.send_test",
     "floating-address": "floating_address.commands",
@@ -43,7 +45,9 @@ COMMANDS = {
     "keepalived-stop": "director/stop.sh",
     "local-reads": "storage.local_reads",
     "mail-queue": "mail.queue",
+    "monitor-heartbeat": "monitor.heartbeat",
     "monitor-mail": "monitor.mailer",
+    "monitor-webhook": "monitor.webhook",
     "nat": "network/nat.sh",
     "notify": "exporter.notify",
     "overlay": "network/overlay.sh",

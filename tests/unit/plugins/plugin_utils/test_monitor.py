@@ -294,7 +294,7 @@ def test_mail_names_rented_hosts_by_their_public_address() -> None:
     assert mail["cluster"] == FLOATING["address"]
 
 
-@pytest.mark.parametrize("mail", ["ops", True, "a@b\nBcc: c@d", {"relay": "b"}, {"to": "a@b", "relay": "mail:25"}])
+@pytest.mark.parametrize("mail", ["ops", True, "a@b\nBcc: c@d", {"relay": "b"}, {"to": "a@b", "relay": "mail:x"}])
 def test_wrong_mail_is_one_error(mail: Any) -> None:
     [problem] = problems({"mail": mail, "retention": "1d", "retention_size": "1GB"})
     assert problem.item == "monitor_mail"

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import json
+import os
 import re
 from dataclasses import dataclass, field
 from typing import Any
@@ -90,6 +91,22 @@ class Mail:
 
 
 @dataclass(frozen=True)
+class Origin:
+    """What a message says of its cluster: the URL of the page, and its name if that is not the VIP."""
+
+    url: str
+    cluster: str = ""
+
+
+@dataclass(frozen=True)
+class Heartbeat:
+    """The pages that it rests on."""
+
+    interval: float
+    visits: list[dict[str, Any]]
+
+
+@dataclass(frozen=True)
 class Configuration:
     """All of it. The secret is in no representation."""
 
@@ -121,7 +138,26 @@ class Configuration:
     volumes: tuple[str, ...] = ()  # of replicated storage
     single_points: dict[str, str] = field(default_factory=dict)  # a sentence by host
     mail: Mail | None = None
+    webhook: Origin | None = None
+    heartbeat: Heartbeat | None = None
+    reminder: dict[str, float] = field(default_factory=dict)  # seconds by level; none for 0
+    channels_folder: str = ""
     scheduler: bool = False  # whether web servers have tasks or workers
+
+    def secrets(self, channel: str) -> dict[str, str]:
+        """Return the URL or login of mail, webhook or heartbeat, which the page's service cannot read.
+
+        Raises:
+            ConfigurationError: they cannot be read.
+        """
+        if not self.channels_folder:
+            return {}
+        path = os.path.join(self.channels_folder, f"{channel}.json")
+        try:
+            with open(path, encoding="utf-8") as file:
+                return dict(json.load(file))
+        except (OSError, ValueError):
+            raise ConfigurationError(f"{path} cannot be read. Run site.yml again.") from None
 
     def group(self, name: str) -> list[Node]:
         """Return the nodes of a group."""
@@ -186,6 +222,10 @@ def build(data: dict[str, Any], secret: str) -> Configuration:
         single_points=dict(data.get("single_points", {})),
         scheduler=bool(data.get("scheduler")),
         mail=Mail(**data["mail"]) if "mail" in data else None,
+        webhook=Origin(**data["webhook"]) if "webhook" in data else None,
+        heartbeat=Heartbeat(**data["heartbeat"]) if "heartbeat" in data else None,
+        reminder=dict(data.get("reminder", {})),
+        channels_folder=data.get("channels_folder", ""),
     )
 
 

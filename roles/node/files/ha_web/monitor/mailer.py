@@ -1,140 +1,137 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Tells people of faults: ha-web monitor-mail CONFIGURATION TEXTFILE.
-
-Every host with the page runs it, and the first that is ready sends. Each publishes what has been told in a textfile of
-its node exporter, so that the next can go on where a dead one has stopped.
-"""
+"""Mails faults: ha-web monitor-mail CONFIGURATION TEXTFILE."""
 
 from __future__ import annotations
 
 import smtplib
 import socket
 import sys
-import time
+from base64 import b64encode
+from collections.abc import Iterator
+from contextlib import closing, contextmanager, suppress
 from email.message import EmailMessage
 from email.utils import formatdate, make_msgid
-from pathlib import Path
 from typing import NoReturn
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace
-from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import gauge, metric
-from ansible_collections.lvs.ha_web.plugins.module_utils._quarantine import standing
+from .configuration import Configuration, Mail, Origin, load
+from .messenger import serve, signed
+from .outbox import Letter
+from .outside import PATIENCE, UndeliveredError, cause, trust
 
-from .configuration import Configuration, Mail, load
-from .figures import Figures, Reader
-from .findings import findings
-from .findings.causes import causes
-from .outbox import Letter, Outbox, Told
-from .scrape import Rounds
-from .state import situation
-from .view import NOTHING, Scrapes, latest, sends_mail
-
-_EVERY = 10.0  # seconds
-_PATIENCE = 10.0  # seconds for each answer of the relay
-_TAKEOVER = 15.0  # seconds: one missed scrape makes no second sender
+_CHALLENGE, _LOGGED_IN = 334, 235
 
 
 class Mailer:
-    """That of one host."""
+    """A channel."""
 
-    def __init__(self, configuration: Configuration, mail: Mail, textfile: Path) -> None:
-        self._configuration, self._mail, self._textfile = configuration, mail, textfile
-        self._host = socket.getfqdn()
-        self._sender = mail.sender or f"ha-web-monitor@{self._host}"
-        self._outbox = Outbox()
-        self._sent = 0.0  # by all hosts: who knows of the most mails knows best
-        self._ready = False
-        self._first_since: float | None = None
-        if textfile.exists():
-            self._learn(Reader().read(textfile.read_text("utf-8")))
+    name = "mail"
 
-    def turn(self, scrapes: Scrapes, now: float) -> None:
-        """Send what is due, if that is up to this host."""
-        hosts = {name: scrapes.get((name, "node"), NOTHING) for name in self._configuration.monitors}
-        for seen in hosts.values():
-            self._learn(latest(seen))
-        known = situation(self._configuration, scrapes, time.time())
-        self._outbox.see(causes(known, findings(known)), now)
-        own = self._configuration.node
-        if not self._ready or next((name for name, seen in hosts.items() if sends_mail(seen)), own) != own:
-            self._first_since = None
-        elif self._first_since is None:
-            self._first_since = now
-        # The others may not hear what it has told, and would tell it again.
-        if "directors" in standing().tiers and len(hosts) > 1:
-            self._ready = False
-            self._publish()
-            return
-        try:
-            if not self._ready:
-                self._try_relay()
-            elif self._first_since is not None and now - self._first_since >= _TAKEOVER:
-                while letter := self._outbox.due():
-                    self._send(letter)
-            self._ready = True
-        except (OSError, ValueError) as error:
-            print(f"Cannot send mail through {self._mail.relay}, port {self._mail.port}: {error}", flush=True)
-            self._ready = False
-        self._publish()
+    def __init__(self, configuration: Configuration, mail: Mail) -> None:
+        self._configuration, self._mail = configuration, mail
+        # 0.5.0 has written none.
+        self._access = {"tls": "none", "ca": "", "user": "", "password": "", **configuration.secrets(self.name)}
+        host = socket.getfqdn()
+        self._sender = mail.sender or f"ha-web-monitor@{host}"
+        address = next(one.address for one in configuration.hosts() if one.name == configuration.node)
+        self._greeting = greeting(host, mail.sender, address)
 
-    def _learn(self, figures: Figures) -> None:
-        if (sent := figures.one("ha_web_mail_sent") or 0) > self._sent:
-            told = figures.by("ha_web_mail_told", "alert", "level", "text")
-            self._outbox.told = {alert: Told(level, text, bool(cause)) for (alert, level, text), cause in told.items()}
-            self._sent = sent
-
-    def _publish(self) -> None:
-        told = [
-            ({"alert": alert, "level": one.level, "text": one.text}, int(one.as_cause))
-            for alert, one in self._outbox.told.items()
-        ]
-        text = (
-            gauge("ha_web_mail_ready_timestamp_seconds", "When this host was ready to send.", time.time() * self._ready)
-            + gauge("ha_web_mail_sent", "Mails of all hosts.", self._sent)
-            + metric("ha_web_mail_told", "gauge", "Alerts that were mailed.", told)
-        )
-        replace(str(self._textfile), text, durable=False)
-
-    def _relay(self) -> smtplib.SMTP:
-        return smtplib.SMTP(self._mail.relay, self._mail.port, self._host, _PATIENCE)
-
-    def _try_relay(self) -> None:
-        """Find out that it refuses before there is a fault to tell."""
+    def probe(self) -> None:
+        """Go as far as a mail would, without its text."""
         with self._relay() as relay:
-            relay.ehlo_or_helo_if_needed()
-            code, words = max(relay.mail(self._sender), min(relay.rcpt(one) for one in self._mail.to))
+            code, words = relay.mail(self._sender)
+            if code < 400:
+                code, words = min(relay.rcpt(one) for one in self._mail.to)
             if code >= 400:
                 raise smtplib.SMTPResponseException(code, words)
 
-    def _send(self, letter: Letter) -> None:
-        own = self._configuration.node
-        cluster = next((vip for router in self._configuration.routers for vip in router.vips), own)
+    def send(self, letter: Letter) -> None:
+        """One receiver that takes it is enough."""
+        letter = signed(letter, self._configuration, Origin(self._mail.url, self._mail.cluster))
         message = EmailMessage()
         message["From"], message["To"] = self._sender, ", ".join(self._mail.to)
-        message["Subject"] = subject(f"[{self._mail.cluster or cluster}] {letter.subject}")
-        message["Date"], message["Message-ID"] = formatdate(localtime=True), make_msgid(domain=self._host)
+        message["Subject"] = subject(letter.subject)
+        message["Date"] = formatdate(localtime=True)
+        message["Message-ID"] = make_msgid(domain=self._sender.rpartition("@")[2])
         message["Auto-Submitted"] = "auto-generated"
-        message.set_content(f"{letter.body}\nSent by the monitor on {own}: {self._mail.url}\n", cte="quoted-printable")
+        message.set_content(letter.body, cte="quoted-printable")
         with self._relay() as relay:
-            refused = relay.send_message(message, self._sender, self._mail.to)
-            self._outbox.told, self._sent = letter.told, self._sent + 1
-        self._publish()
-        print(f"Sent: {message['Subject']}" + (f" Refused: {refused}" if refused else ""), flush=True)
+            if refused := relay.send_message(message, self._sender, self._mail.to):
+                print(f"Refused: {refused}", flush=True)
+
+    @contextmanager
+    def _relay(self) -> Iterator[smtplib.SMTP]:
+        try:
+            with closing(self._connect()) as relay:
+                if self._access["tls"] == "starttls":
+                    relay.starttls(context=trust(self._access["ca"]))
+                relay.ehlo_or_helo_if_needed()
+                if self._access["user"]:
+                    _log_in(relay, self._access["user"], self._access["password"])
+                yield relay
+                # The mail is taken, however the relay says goodbye.
+                with suppress(OSError):
+                    relay.quit()
+        except smtplib.SMTPRecipientsRefused as error:
+            raise _refusal(*min(error.recipients.values())) from None
+        except smtplib.SMTPResponseException as error:
+            raise _refusal(error.smtp_code, error.smtp_error) from None
+        except (smtplib.SMTPException, UnicodeError) as error:
+            raise UndeliveredError(str(error)) from None
+        except OSError as error:
+            raise UndeliveredError(cause(error)) from None
+
+    def _connect(self) -> smtplib.SMTP:
+        host, port = self._mail.relay, self._mail.port
+        if self._access["tls"] == "tls":
+            return smtplib.SMTP_SSL(host, port, self._greeting, timeout=PATIENCE, context=trust(self._access["ca"]))
+        return smtplib.SMTP(host, port, self._greeting, PATIENCE)
+
+
+def _log_in(relay: smtplib.SMTP, user: str, password: str) -> None:
+    """smtplib's own login takes only ASCII, and tries a wrong password by each method."""
+
+    def encoded(text: str) -> str:
+        return b64encode(text.encode()).decode()
+
+    methods = relay.esmtp_features.get("auth", "").upper().split()
+    if "PLAIN" in methods:
+        code, _words = relay.docmd("AUTH PLAIN", encoded(f"\0{user}\0{password}"))
+    elif "LOGIN" in methods:
+        code, _words = relay.docmd("AUTH LOGIN")
+        for answer in (user, password):
+            if code == _CHALLENGE:
+                code, _words = relay.docmd(encoded(answer))
+    else:
+        raise UndeliveredError("it offers no login by PLAIN or LOGIN", refused=True)
+    if code != _LOGGED_IN:
+        # Its words may repeat what it was sent.
+        raise UndeliveredError(f"it refuses the login ({code})", refused=True)
+
+
+def _refusal(code: int, words: bytes | str) -> UndeliveredError:
+    text = words.decode(errors="replace") if isinstance(words, bytes) else words
+    return UndeliveredError(f"it answers {code} {text}", refused=True)
+
+
+def greeting(host: str, sender: str, address: str) -> str:
+    """Return this host's name for EHLO. Relays refuse one without a domain."""
+    short = host.partition(".")[0]
+    if short != "localhost" and "." in host and not host.endswith(".arpa"):
+        return host
+    if short != "localhost" and "." in (domain := sender.rpartition("@")[2]):
+        return f"{short}.{domain}"
+    return f"[IPv6:{address}]" if ":" in address else f"[{address}]"
 
 
 def subject(text: str) -> str:
     """Return one line. Findings may name files, which must neither break it nor pass for an encoded word."""
-    return " ".join(text.replace("=?", "= ?").split())[:200]
+    return " ".join(text.replace("=?", "= ?").split())
 
 
 def main(path: str, textfile: str) -> NoReturn:
-    """Look again and again."""
+    """Serve."""
     configuration = load(path)
     if not configuration.mail:
         sys.exit("monitor_mail is not set. Run site.yml again.")
-    mailer, rounds = Mailer(configuration, configuration.mail, Path(textfile)), Rounds(configuration)
-    while True:
-        began = time.monotonic()
-        mailer.turn(rounds.ask(), began)
-        time.sleep(max(began + _EVERY - time.monotonic(), 0))
+    serve(configuration, Mailer(configuration, configuration.mail), textfile)

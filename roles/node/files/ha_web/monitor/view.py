@@ -17,7 +17,7 @@ from .configuration import Configuration, Node, Router, Tier
 from .figures import Figures
 
 NODE_PERIOD, TIER_PERIOD = 2.0, 5.0  # seconds between scrapes of node exporters, and of all others
-NOTIFY_LIMIT, IPVS_LIMIT, MOUNT_LIMIT, MAIL_LIMIT = 15.0, 10.0, 60.0, 120.0  # seconds until a file is stale
+NOTIFY_LIMIT, IPVS_LIMIT, MOUNT_LIMIT, CHANNEL_LIMIT = 15.0, 10.0, 60.0, 120.0  # seconds until a file is stale
 SETTLED = 5.0  # seconds that two directors may take to do the same
 KEPT = SETTLED + 2 * NODE_PERIOD  # seconds of samples that this needs
 _HANDOVER = 0.5  # seconds in which addresses follow a change of state
@@ -88,10 +88,10 @@ def _exporter(seen: Seen, up: str) -> str:
     return "down" if latest(seen, TIER_PERIOD).one(up) == 0 else known
 
 
-def sends_mail(seen: Seen) -> bool:
-    """Tell whether a host's mailer runs, and its relay takes mail."""
+def is_ready(seen: Seen, channel: str) -> bool:
+    """Tell whether a host's unit for mail, webhook or heartbeat runs, and would send."""
     age = seen.samples[0].age if seen.samples else None
-    return file_age(latest(seen), "ha_web_mail_ready_timestamp_seconds", age, MAIL_LIMIT) is not None
+    return file_age(latest(seen), f"ha_web_{channel}_ready_timestamp_seconds", age, CHANNEL_LIMIT) is not None
 
 
 def clock_errors(nodes: Mapping[str, Seen], now: float) -> dict[str, float]:

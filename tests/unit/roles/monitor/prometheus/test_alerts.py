@@ -19,7 +19,7 @@ from unit.roles.monitor.service import test_monitor_database as database
 from unit.roles.monitor.service import test_monitor_floating_address as floating
 from unit.roles.monitor.service import test_monitor_quarantine as quarantine
 from unit.roles.monitor.service import test_monitor_storage as storage
-from unit.roles.monitor.service.cluster import NOW, VIP, configuration, well
+from unit.roles.monitor.service.cluster import MASTER, NOW, VIP, configuration, seen, well
 from unit.roles.monitor.service.test_monitor_acme import CERTIFICATES
 from unit.roles.monitor.service.test_monitor_sites import VISITS
 from unit.roles.monitor.service.test_monitor_state import FOUND
@@ -121,7 +121,13 @@ QUARANTINE_ALERTS = {
     "snapshot": [f"Snapshot warning {WEB1}"],
     "snapshots": ["Snapshots critical"],
 }
-MAIL_ALERTS = {"no relay": [f"MailFailing warning {LVS1}", f"MailFailing warning {LVS2}"]}
+CHANNEL_ALERTS = {
+    "all fail": [
+        *(f"{name}Failing warning {node}" for name in ("Mail", "Webhook") for node in (LVS1, LVS2)),
+        f"HeartbeatFailing warning {LVS2}",
+        "HeartbeatStopped critical",
+    ]
+}
 
 
 def sample(alert: str) -> dict[str, object]:
@@ -183,9 +189,11 @@ def test_what_fires_for_the_quarantine(tmp_path: Path, name: str) -> None:
     fires(tmp_path, configuration(tmp_path), {**well(), **quarantine.changes(name)}, QUARANTINE_ALERTS[name])
 
 
-def test_what_fires_for_mail(tmp_path: Path) -> None:
+def test_what_fires_for_mail_webhook_and_heartbeat(tmp_path: Path) -> None:
     mail = {"to": ["ops@example.org"], "sender": "", "relay": "mail", "port": 25, "url": ""}
-    fires(tmp_path, configuration(tmp_path, mail=mail), well(), MAIL_ALERTS["no relay"])
+    cluster = configuration(tmp_path, mail=mail, webhook={"url": ""}, heartbeat={"interval": 60, "visits": []})
+    stopped = f'ha_web_heartbeat_ready_timestamp_seconds {NOW}\nha_web_heartbeat_stopped{{cause="none"}} 1\n'
+    fires(tmp_path, cluster, {**well(), ("lvs1", "node"): seen(MASTER.text() + stopped)}, CHANNEL_ALERTS["all fail"])
 
 
 def fires(tmp_path: Path, cluster: Configuration, scrapes: Scrapes, alerts: list[str], after: str = "30s") -> None:
@@ -217,7 +225,7 @@ def test_each_alert_is_seen_to_fire_and_is_in_the_manual() -> None:
         ACME_ALERTS,
         FLOATING_ALERTS,
         QUARANTINE_ALERTS,
-        MAIL_ALERTS,
+        CHANNEL_ALERTS,
     )
     here = {f"HaWeb{one.split()[0]}" for table in tables for alerts in table.values() for one in alerts}
     assert names == here | set(re.findall(r'alertname="(\w+)"', TESTS.read_text()))

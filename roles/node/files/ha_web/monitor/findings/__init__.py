@@ -10,6 +10,7 @@ from typing import Any
 from .. import pool
 from . import (
     acme,
+    alerting,
     backups,
     database,
     directors,
@@ -44,6 +45,7 @@ def findings(situation: Situation) -> list[Finding]:
         hosts,
         acme,
         mail_queue,
+        alerting,
     )
     found = (one for subject in subjects for one in subject.find(situation))
     return sorted(found, key=lambda one: LEVELS.index(one.level))

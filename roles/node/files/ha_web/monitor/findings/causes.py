@@ -48,6 +48,11 @@ _RULES: Mapping[str, Sequence[tuple[Callable[[Iterable[bool]], bool], Sequence[s
     "certificate_ends": [(all, ["certificate_ends"])],
     "certificate_ended": [(all, ["certificate_ended"])],
     "mail_failing": [(all, ["mail_failing"])],
+    "webhook_failing": [(all, ["webhook_failing"])],
+    "heartbeat_failing": [(all, ["heartbeat_failing"])],
+    "heartbeat_stopped": [
+        (any, ["vip_nowhere", "floating_address_astray", "all_down", "below_quorum", "no_writer", "pages_failing"])
+    ],
 }
 # A host in quarantine explains what is found of it alone, unless that is unrelated, and some of what it has a share in.
 _QUARANTINE = ("snapshots", "snapshot", "quarantined")

@@ -11,7 +11,7 @@ from pathlib import PurePosixPath
 from .. import storage
 from ..database import TIERS, UNITS
 from ..figures import Figures
-from ..view import clock_errors, exporters, latest, reach, sends_mail, units
+from ..view import clock_errors, exporters, latest, reach, units
 from .database import explained_nodes
 from .model import Finding, Situation, no_exporter, silent
 
@@ -30,7 +30,6 @@ def find(situation: Situation) -> Iterator[Finding]:
     yield from _daemons(situation)
     yield from _machines(situation)
     yield from _history(situation)
-    yield from _mail(situation)
 
 
 def _hosts(situation: Situation) -> Iterator[Finding]:
@@ -176,21 +175,3 @@ def _history(situation: Situation) -> Iterator[Finding]:
             f"Look at the unit prometheus on {node}.",
             [node],
         )
-
-
-def _mail(situation: Situation) -> Iterator[Finding]:
-    if not (mail := situation.configuration.mail):
-        return
-    for name in situation.configuration.monitors:
-        seen = situation.seen(name)
-        yields = latest(seen).one("ha_web_quarantine_out", host=name, tier="directors")
-        if reach(seen) == "ok" and not sends_mail(seen) and not yields:
-            yield Finding(
-                "warning",
-                "mail_failing",
-                f"{name} cannot send mail through {mail.relay}, port {mail.port}.",
-                f"On {name}, journalctl -u ha-web-monitor-mail shows why.",
-                [name],
-                [{"node": name}],
-                suspects=[mail.relay],
-            )
