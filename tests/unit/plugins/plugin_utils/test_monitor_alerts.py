@@ -97,7 +97,7 @@ def test_reminder(reminder, critical, warning):
         ("heartbeat", {"url": URL, "interval": 1}),
         ("heartbeat", {"url": URL, "pages": ["/shop"]}),
         ("reminder", 4),
-        ("reminder", {"critcal": "1h"}),
+        ("reminder", {"urgent": "1h"}),
         ("mail", {**TO, **LOGIN}),
         ("mail", {**TO, "relay": "own", "password": SECRET}),
         ("mail", {**TO, "relay": "own", "tls": "none", **LOGIN}),
