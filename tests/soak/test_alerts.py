@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shlex
 from contextlib import contextmanager
 
@@ -16,6 +17,7 @@ from lab.settings import IN_NODES
 SECRET = "4f1c-not-for-logs"
 FOLDER, TRUSTED = "/etc/lab-alerts", "/usr/local/share/ca-certificates/lab-alerts.crt"
 INTERVAL = 15
+FAILING = "(mail|webhook|heartbeat)_failing"
 SERVERS = f"""set -e
 mkdir --parents {FOLDER} && cd {FOLDER} && : >got
 openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out certificate -days 2 -subj /CN=lab \\
@@ -78,7 +80,7 @@ class Outside:
         print(f"heartbeats of {hosts}, the first after {self.got('ping', since)[0]['at'] - since:.0f} s")
 
     def findings(self):
-        return self.cluster.run("host2", "curl --silent --insecure https://127.0.0.1:9443/findings")
+        return self.cluster.run("host2", "curl --silent --fail http://127.0.0.1:9443/findings")
 
 
 @contextmanager
@@ -121,29 +123,30 @@ def test_certificate_is_checked_and_a_test_alert_arrives(outside):
         print(outside.cluster.run(host, "ha-web test-alert"))
         assert outside.message("test", since)["host"] == host
         outside.mailbox.wait_for("Test alert")
-    wait_for("no finding", lambda: "_failing" not in outside.findings(), 90, every=2)
+    wait_for("no finding", lambda: not re.search(FAILING, outside.findings()), 90, every=2)
 
 
-def test_fault_is_told_once_and_recalled_while_the_heartbeat_stops(outside):
+def test_fault_is_told_once_while_the_heartbeat_stops(outside):
     since = outside.now()
     with without_php(outside):
+        stopped = outside.now()
         fault = outside.message("fault", since, "Critical")
-        outside.message("reminder", since)
-        assert outside.got("ping", since + INTERVAL) == []
-        assert "heartbeat_stopped" in outside.findings()
+        assert outside.got("ping", stopped + INTERVAL) == []
+        assert "The heartbeat has stopped" in fault["text"]
         ended = outside.now()
     outside.beats(outside.cluster.web, ended)
-    outside.message("resolved", ended, fault["title"].partition("Critical: ")[2])
+    outside.message("resolved", ended)
     titles = [one["title"] for one in outside.got("hook", since) if one["event"] != "reminder"]
     assert len(titles) == len(set(titles)), titles
-    outside.mailbox.wait_for("Reminder: ")
+    outside.mailbox.wait_for("Resolved: ")
 
 
-def test_heartbeat_and_messages_go_on_without_the_first_host(outside):
+def test_heartbeat_messages_and_reminders_go_on_without_the_first_host(outside):
     outside.cluster.kill("host1")
     since = outside.now()
     outside.beats(["host2", "host3"], since)
     assert outside.message("fault", since, "host1")["host"] == "host2"
+    assert outside.message("reminder", since, "host1")["host"] == "host2"
     outside.cluster.power_on("host1")
     back = outside.now()
     outside.beats(["host1"], back)

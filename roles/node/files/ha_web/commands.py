@@ -12,9 +12,9 @@ _USAGE = """usage: ha-web COMMAND [--help]
   status             show the whole cluster, and what to do about its faults
   logs               show or follow this host's logs of an application or a tier
   backup             list, make and prove backups
-  test-alert         try the monitor's mail, webhook and heartbeat
   acme               show and order certificates
   test-mail          send a mail through the relay
+  test-alert         try the monitor's mail, webhook and heartbeat
   floating-address   ask the provider where it is, or take it
   accept-snapshot    declare this host's restored disks current"""
 
@@ -23,9 +23,9 @@ COMMANDS = {
     "status": "status.command",
     "logs": "logs.command",
     "backup": "backup",
-    "test-alert": "monitor.trial",
     "acme": "acme.commands",
     "test-mail": "mail.send_test",
+    "test-alert": "monitor.trial",
     "floating-address": "floating_address.commands",
     "accept-snapshot": "quarantine.accept",
     # Internal. Most have the name of their unit.
