@@ -198,12 +198,13 @@ restore:
 
 rolling_update:
   description: >-
-    Updates hosts in turn, each out of service meanwhile. See L(Rolling updates, operating.md#rolling-updates).
+    Updates hosts in turn, each out of service meanwhile. See L(Updates, updates.md#by-hand).
   options:
     tier:
       description: >-
         V(web), V(directors), V(servers) (other real servers), V(routers) (other hosts of virtual routers),
         V(database), V(replicated_storage) or V(storage). Clients wait while a storage host restarts its NFS server.
+        V(all) takes each host of the cluster once.
       default: web
       mistaken: [group]
     node:
@@ -220,10 +221,24 @@ rolling_update:
       description: Packages to upgrade where they are installed.
       type: list
       default: []
-    update_tasks:
-      description: A file of your own tasks, which run before the roles.
-      type: path
+    update_all:
+      description: Upgrade all packages, also where that installs or removes others.
+      type: bool
+      default: false
+      mistaken: [upgrade, upgrade_all, all_packages, full_upgrade, dist_upgrade]
+    update_reboot:
+      description: >-
+        V(needed) reboots a host that has a new kernel or runs replaced code. That is the default with O(update_all),
+        and V(never) without.
+      choices: [needed, always, never]
       mistaken: [reboot]
+    update_debian:
+      description: The number of the next release of Debian. Without it O(update_all) refuses sources that lead there.
+      type: int
+      min: 13
+    update_tasks:
+      description: A file of your own tasks. They run after O(update_packages), and before O(update_all).
+      type: path
     update_roles:
       description: The roles to apply to each host. By default those of the tier.
       type: list

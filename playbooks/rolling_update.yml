@@ -32,7 +32,8 @@
         holders: "{{ ha_web_topology.groups.web | select('in', ha_web_topology.groups.database
           + ha_web_topology.groups.arbitrator + ha_web_topology.groups.replicated_storage) }}"
         size: "{{ lookup('lvs.ha_web.argument', 'batch') }}"
-        error: "{{ 'tier ' ~ wanted ~ ' is unknown. Known are: ' ~ tiers | join(', ') ~ '.' if wanted not in tiers
+        error: "{{ 'tier ' ~ wanted ~ ' is unknown. Known are: ' ~ tiers | join(', ') ~ ', all.'
+          if wanted not in tiers and wanted != 'all'
           else 'tier ' ~ wanted ~ ' has no host in this inventory.'
           if not ha_web_topology.groups[wanted] and (wanted != 'web' or not ha_web_topology.virtual_services)
           else 'batch ' ~ size ~ ' would take all ' ~ smallest ~ ' servers of a service out at once. Make it smaller.'
@@ -42,18 +43,38 @@
           else update_tasks ~ ' does not exist. Give the path of a file of tasks.'
           if update_tasks is defined and update_tasks | lvs.ha_web.controller_path is not file else '' }}"
 
-    - name: Look up the roles of the tier
+    # For all tiers: what others rely on comes first. The roles of the network do not depend on packages' versions.
+    - name: Look up the roles to apply
       ansible.builtin.set_fact:
-        __update_roles: "{{ tiers[wanted] }}"
+        __update_roles: "{{ tiers[wanted] if wanted != 'all' else (of_tiers + spanning) | unique }}"
+      vars:
+        own: "{{ ha_web_topology.nodes[inventory_hostname] | default({'tiers': [], 'roles': []}) }}"
+        of_tiers: "{{ tiers | select('in', own.tiers) | reverse | map('extract', tiers) | flatten }}"
+        spanning: "{{ own.roles | select('in', ['scheduler', 'backup', 'exporter', 'monitor']) }}"
 
     - name: Group the hosts to update
       ansible.builtin.group_by:
-        key: ha_web_update_{{ 'routers' if 'keepalived' in __update_roles
-          else 'database' if wanted == 'database' else 'servers' }}
+        key: ha_web_update
       changed_when: false
       when: inventory_hostname in (update_nodes or ha_web_topology.groups[wanted])
 
-- name: Order the members of the database
+- name: Find the holders of VIPs
+  hosts: "{{ ['ha_web_update'] | select('in', groups) }}"
+  gather_facts: false
+  # An update does not begin while one of its hosts is away.
+  any_errors_fatal: "{{ lookup('lvs.ha_web.argument', 'tier') == 'all' }}"
+  tasks:
+    - name: Find the holders of VIPs
+      ansible.builtin.include_tasks: tasks/vips_held.yml
+      when: "'keepalived' in __update_roles"
+
+    - name: Group the members of the database
+      ansible.builtin.group_by:
+        key: ha_web_update_database
+      changed_when: false
+      when: "'mariadb' in __update_roles"
+
+- name: Find the database's writer
   hosts: "{{ ['ha_web_update_database'] | select('in', groups) }}"
   gather_facts: false
   tasks:
@@ -62,18 +83,42 @@
         name: lvs.ha_web.mariadb
         tasks_from: inspect
 
-    - name: Order the members, the writer last
+- name: Order the hosts
+  hosts: "{{ ['ha_web_update'] | select('in', groups) }}"
+  gather_facts: false
+  tasks:
+    - name: Order the hosts, holders of VIPs and the writer last
       ansible.builtin.add_host:
         name: "{{ item }}"
-        groups: [ha_web_update_servers]
-      loop: "{{ __mariadb_plan.order | select('in', ansible_play_hosts) }}"
+        groups: [ha_web_update_in_turn]
+      loop: "{{ (last + holders + others) | unique | reverse }}"
       changed_when: false
+      vars:
+        hosts: "{{ ansible_play_hosts | map('extract', hostvars) }}"
+        members: "{{ hosts | selectattr('__mariadb_plan', 'defined') | map(attribute='__mariadb_plan.order') | first
+          | default([]) }}"
+        # A broken package should show on a host that has a stand-in.
+        single: "{{ ha_web_topology.single_points | list if lookup('lvs.ha_web.argument', 'tier') == 'all' else [] }}"
+        last: "{{ (single + (members[::-1] if lookup('lvs.ha_web.argument', 'tier') == 'database' else members[-1:]))
+          | select('in', ansible_play_hosts) }}"
+        holders: "{{ hosts | selectattr('ha_web_vips_held', 'defined') | selectattr('ha_web_vips_held')
+          | map(attribute='inventory_hostname') }}"
+        others: "{{ ansible_play_hosts if 'keepalived' in __update_roles else ansible_play_hosts[::-1] }}"
 
-- name: Update servers in batches
-  hosts: "{{ ['ha_web_update_servers'] | select('in', groups) }}"
+- name: Update the hosts in turn
+  hosts: "{{ ['ha_web_update_in_turn'] | select('in', groups) }}"
   gather_subset: ["!all", "!min", distribution, network, platform]
   serial: "{{ lookup('lvs.ha_web.argument', 'batch') if lookup('lvs.ha_web.argument', 'tier') == 'web' else 1 }}"
   any_errors_fatal: true
+  vars:
+    # Where all hosts are asked for, so are those that nobody can stand in for.
+    __update_whole: "{{ lookup('lvs.ha_web.argument', 'tier') == 'all' }}"
+    __update_pools: "{{ ha_web_topology.virtual_services | map(attribute='real_servers')
+      | map('map', attribute='name') | map('list') | select('contains', inventory_hostname) }}"
+    __update_drains: "{{ 'realserver' in __update_roles
+      and not (__update_whole and [inventory_hostname] in __update_pools) }}"
+    __update_yields: "{{ 'keepalived' in __update_roles
+      and not (__update_whole and ha_web_topology.groups.directors == [inventory_hostname]) }}"
   tasks:
     - name: Claim the cluster
       ansible.builtin.import_tasks: tasks/claim.yml
@@ -83,53 +128,19 @@
         name: lvs.ha_web.application
         tasks_from: check_users
       when: ha_web_topology.applications | length > 0 and inventory_hostname in ha_web_topology.groups.web
+        and lookup('lvs.ha_web.argument', 'tier') not in ['directors', 'routers']
 
     - name: Check that the cluster's data can do without the host
       ansible.builtin.include_tasks: tasks/check_redundancy.yml
+      vars:
+        # With the next Debian it can join the others again.
+        __mariadb_for_good: "{{ lookup('lvs.ha_web.argument', 'update_debian') is not none }}"
 
     - name: Drain the server
       ansible.builtin.include_tasks: tasks/drain.yml
       vars:
         drain_state: updating
-      when: &pooled "'realserver' in __update_roles"
-
-    - name: Update the host
-      ansible.builtin.include_tasks: tasks/update.yml
-
-    # A server that an operator has drained stays drained.
-    - name: Enable the server
-      ansible.builtin.include_tasks: tasks/enable.yml
-      when:
-        - *pooled
-        - not drain_was_drained
-
-    - name: Show the result
-      ansible.builtin.debug:
-        msg: "{{ report | lvs.ha_web.readable }}"
-      vars:
-        report: |
-          {{ drain_report }}
-          {{ restore_report | default(inventory_hostname ~ '  stays drained, as it was before') }}
-      when: *pooled
-
-- name: Order the directors
-  hosts: "{{ ['ha_web_update_routers'] | select('in', groups) }}"
-  gather_subset: ["!all", "!min", distribution, network, platform]
-  tasks:
-    - name: Order the directors, VIP holders last
-      ansible.builtin.import_tasks: tasks/order_by_vips.yml
-
-- name: Update directors one at a time, the master last
-  hosts: "{{ ['ha_web_backups_first'] | select('in', groups) }}"
-  gather_facts: false
-  serial: 1
-  any_errors_fatal: true
-  tasks:
-    - name: Claim the cluster
-      ansible.builtin.import_tasks: tasks/claim.yml
-
-    - name: Check that the cluster's data can do without the host
-      ansible.builtin.include_tasks: tasks/check_redundancy.yml
+      when: __update_drains
 
     - name: Put the director on standby
       ansible.builtin.include_role:
@@ -137,6 +148,7 @@
         tasks_from: standby
       vars:
         keepalived_standby: true
+      when: __update_yields
 
     - name: Update the host
       ansible.builtin.include_tasks: tasks/update.yml
@@ -145,6 +157,12 @@
       ansible.builtin.include_role:
         name: lvs.ha_web.keepalived
         tasks_from: verify
+      when: "'keepalived' in __update_roles"
+
+    # A server that an operator has drained stays drained.
+    - name: Enable the server
+      ansible.builtin.include_tasks: tasks/enable.yml
+      when: __update_drains and not drain_was_drained
 
     - name: End the director's standby
       ansible.builtin.include_role:
@@ -152,9 +170,19 @@
         tasks_from: standby
       vars:
         keepalived_standby: false
+      when: __update_yields
+
+    - name: Show the result
+      ansible.builtin.debug:
+        msg: "{{ report | lvs.ha_web.readable }}"
+      vars:
+        report: |
+          {{ drain_report }}
+          {{ restore_report | default(inventory_hostname ~ '  stays drained, as it was before') }}
+      when: __update_drains
 
 - name: Release the claim
-  hosts: "{{ ['ha_web_update_servers', 'ha_web_update_routers'] | select('in', groups) }}"
+  hosts: "{{ ['ha_web_update'] | select('in', groups) }}"
   gather_facts: false
   tasks:
     - name: Release the claim

@@ -393,6 +393,10 @@ class Cluster:
         container.reload()
         return _seconds(container.attrs["State"]["StartedAt"])
 
+    def return_after_reboot(self, node: str) -> None:
+        """A container would stay off when it reboots by itself. After ``kill`` and ``shut_down`` it still does."""
+        self._container(node).update(restart_policy={"Name": "always"})
+
     def power_cycle(self, node: str) -> float:
         """Kill and start a node; return when it started."""
         self.kill(node)

@@ -26,6 +26,7 @@ COMMANDS = {
     "acme": "acme.commands",
     "test-mail": "mail.send_test",
     "test-alert": "monitor.trial",
+    "updates": "updates.command",
     "floating-address": "floating_address.commands",
     "accept-snapshot": "quarantine.accept",
     # Internal. Most have the name of their unit.
