@@ -279,13 +279,35 @@ def test_no_two_servers_have_the_turn_and_each_gets_it() -> None:
     assert turns == [[0], [0], [], [1], [1], [], [2], [2], []]
 
 
-@pytest.mark.parametrize(("failures", "hours"), [(1, 0.75), (2, 1.5), (3, 3), (4, 6), (5000, 6)])
+@pytest.mark.parametrize(("failures", "hours"), [(1, 0.75), (2, 1.5), (3, 3), (4, 6), (11, 6)])
 def test_pause_doubles_up_to_six_hours(failures: int, hours: float) -> None:
     three, failure = replace(CONFIGURATION, servers=["a", "b", "c"]), Failure(failures, 0, "")
     assert schedule.backs_off(three, failure, None, hours * 3600 - 900)
     assert not schedule.backs_off(three, failure, None, hours * 3600 - 5)
     # The clock was set back.
     assert not schedule.backs_off(three, failure, None, -DAY)
+
+
+@pytest.mark.parametrize(("ends", "daily"), [(None, 1), (-4, 1), (20, 12)])
+def test_name_that_keeps_failing_costs_one_order_a_day_unless_it_has_a_certificate(
+    ends: int | None, daily: int
+) -> None:
+    pair = pairs.parse(certificate(WWW, begins=ends - 90, ends=ends)) if ends else pairs.stand_in(KEY_TEXT)
+    servers = [replace(CONFIGURATION, servers=["a", "b", "c"], place=place) for place in range(3)]
+    start, failures, orders = int(time.time()) // DAY * DAY, dict.fromkeys(range(3)), []
+    for now in range(start, start + 10 * DAY, 900):
+        [one] = [one for one in servers if schedule.has_turn(one, now)]
+        if not schedule.backs_off(one, before := failures[one.place], pair, now):
+            failures[one.place] = Failure(before.number + 1 if before else 1, now, "")
+            orders.append((now - start) // DAY)
+    assert [orders.count(day) for day in range(4, 10)] == [daily] * 6
+
+
+def test_ca_that_always_lists_an_unknown_challenge_first_is_given_up(server: Server) -> None:
+    server.program("uacme", UACME.replace('cp "', 'echo "uacme: failed to parse challenge"; exit 2; cp "'))
+    server.run("order")
+    assert len(server.lines("/orders")) == 20
+    assert server.store.failures[WWW].cause == "the CA lists a challenge first that uacme cannot read"
 
 
 def test_short_life_has_short_pauses() -> None:

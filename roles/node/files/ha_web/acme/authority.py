@@ -17,7 +17,11 @@ from .configuration import Configuration, Keys, Wanted
 
 _HOOK = Path(__file__).with_name("hook.sh")
 _ACCOUNT_S = 40
-_ORDER_S = {"http-01": 120, "dns-01": 360}
+# uacme asks a slow CA again after 5, 15, 35, 75, 155, 315 and 635 s.
+_ORDER_S = {"http-01": 360, "dns-01": 720}
+# uacme gives up at a challenge without a token, such as dns-persist-01, that is listed before ours. CAs shuffle them.
+_UNKNOWN_CHALLENGE = "failed to parse challenge"
+_SHUFFLES = 20
 _LONGEST_CAUSE = 400
 
 
@@ -40,7 +44,10 @@ def order(wanted: Wanted, configuration: Configuration, keys: Keys, scratch: Pat
         _provide_account(uacme, configuration, keys, folder / "private/key.pem")
         told = {"HA_WEB_CHALLENGE": wanted.challenge, "HA_WEB_DNS_HOOK": configuration.dns_hook}
         issue = [*uacme, f"--hook={_HOOK}", "issue", str(folder / "name.csr")]
-        done, said = _run(issue, _ORDER_S[wanted.challenge], **told)
+        for _attempt in range(_SHUFFLES):
+            done, said = _run(issue, _ORDER_S[wanted.challenge], **told)
+            if done or _UNKNOWN_CHALLENGE not in said:
+                break
         if not done:
             raise OrderError(cause(said))
         return (folder / "name-cert.pem").read_text("utf-8")
@@ -92,6 +99,8 @@ def cause(said: str) -> str:
     details = re.findall(r'"detail": ?("(?:[^"\\]|\\.)*")', said)
     if hook := re.search(r"the DNS hook has .*", said):
         words = f"{hook[0]}; journalctl -t ha-web-acme-hook has its output"
+    elif _UNKNOWN_CHALLENGE in said:
+        words = "the CA lists a challenge first that uacme cannot read"
     elif details and "has not answered in" not in said:
         words = f"the CA says: {json.loads(details[-1], strict=False)}"
     elif transport := re.findall(r"curl_\w+: \w+ \S+ failed: (.*)", said):

@@ -10,6 +10,9 @@ from .configuration import Configuration, Keys
 from .pairs import Pair
 
 _LONGEST_PAUSE_S = 6 * 3600
+_DAY_S = 86400
+# With three servers, these are the failures of two days.
+_HOPELESS = 12
 
 
 class Failure(NamedTuple):
@@ -36,7 +39,7 @@ def merit(pair: Pair, name: str, keys: Keys, now: float) -> tuple[float, ...]:
 
 
 def has_turn(configuration: Configuration, now: float) -> bool:
-    """Servers take turns by the clock. An order begins in the first half of a turn, and so ends before the next."""
+    """Servers take turns by the clock. An order begins in the first half of a turn, to end before the next."""
     turn, elapsed = divmod(now - configuration.offset, configuration.interval)
     return turn % len(configuration.servers) == configuration.place and elapsed < configuration.interval / 2
 
@@ -45,6 +48,10 @@ def backs_off(configuration: Configuration, failure: Failure | None, pair: Pair 
     """The pause is one round of turns at first, and doubles. Ten pauses always fit into the last third of a life."""
     if failure is None:
         return False
+    if failure.number >= _HOPELESS and not (pair and pair.issued and now < pair.ends + 3 * _DAY_S):
+        # Let's Encrypt forgives one failure a day, and pauses a name that has more for months. So servers take days.
+        today = now // _DAY_S
+        return today % len(configuration.servers) != configuration.place or failure.at // _DAY_S == today
     longest = min(_LONGEST_PAUSE_S, (pair.ends - pair.begins) / 30) if pair else _LONGEST_PAUSE_S
     pause = min(configuration.interval * len(configuration.servers) << min(failure.number - 1, 20), longest)
     return bool(0 <= now - failure.at < pause - configuration.interval / 2)
