@@ -11,7 +11,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 
 from ..plugin_utils._ansible_private import task_variables
-from ..plugin_utils._roles import GROUPS, refusals
+from ..plugin_utils._roles import CHECKED, refusals
 
 
 class ActionModule(ActionBase):
@@ -25,7 +25,7 @@ class ActionModule(ActionBase):
         self.validate_argument_spec({})
         run = task_vars or {}
         tags, skipped = set(run["ansible_run_tags"]), set(run["ansible_skip_tags"])
-        roles = [role for role in GROUPS if tags & {role, "all", "validate"} and not skipped & {role, "validate"}]
+        roles = [role for role in CHECKED if tags & {role, "all", "validate"} and not skipped & {role, "validate"}]
 
         variables = partial(task_variables, self._task)
         words = refusals(run["ansible_play_hosts"], variables, self._loader, roles) if roles else ""

@@ -12,12 +12,14 @@ from base64 import urlsafe_b64encode
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
+from urllib.parse import urlsplit
 from zlib import crc32
 
 from ..module_utils._acme_paths import file_name
-from ..module_utils._problems import report
+from ..module_utils._problems import Problem, report
 from ._application import derived
 from ._fields import FILE, Entry, Problems
+from ._host_names import in_ascii
 from ._nginx.model import Site
 from ._nginx.sites import acme_sites, tls_ports
 from ._role import Role
@@ -33,6 +35,16 @@ _EMAIL = re.compile(r"(?a)(\w[\w.+'-]*@[\w-]+(\.[\w-]+)+)?")
 _VARIABLE = re.compile(r"[A-Za-z_][A-Za-z0-9_]*")
 _BASE64 = re.compile(r"[A-Za-z0-9_+/-]{16,}=*")
 _INTERVALS = (10, 12, 15, 20, 30, *(60 * minutes for minutes in range(1, 31) if 60 % minutes == 0))
+_PUBLIC_CA = re.compile(
+    r"(.*\.)?(letsencrypt\.org|pki\.goog|harica\.gr|actalis\.(com|it)|certum\.pl|buypass\.(com|no)"
+    r"|(zerossl|ssl|sectigo|digicert|globalsign)\.com)"
+)
+# What is reserved, and what is usual in private networks without being a top-level domain.
+_PRIVATE_ENDINGS = (
+    *("local", "localhost", "test", "example", "invalid", "internal", "onion", "alt", "arpa", "home", "corp", "mail"),
+    *("lan", "localdomain", "localnet", "domain", "intranet", "intra", "intern", "private", "priv", "lab", "loc"),
+    *("lokal", "localdev", "homelab", "staging", "stage", "vpn", "dmz", "svc", "consul", "docker", "vagrant", "lxd"),
+)
 _HOOK_FILE = "/etc/ha-web-acme/dns-hook"
 _KEY_FIELDS = {"directory", "generation", "created", "account", "jwk", "thumbprint", "server", "server_public"}
 
@@ -52,8 +64,35 @@ def configure(role: Role, stored: Sequence[Mapping[str, Any]] | None = None) -> 
     return {**result, "errors": errors}
 
 
+def doubts(role: Role) -> Iterator[Problem]:
+    declared = derived.sites(role.other("nginx")["sites"], role.applications)
+    ca = urlsplit(str(role["directory"]).strip()).hostname or ""
+    for site in acme_sites(declared):
+        item = f'site "{site.name}"'
+        private = [name for name in site.server_names if name.rpartition(".")[2] in _PRIVATE_ENDINGS]
+        if private and _PUBLIC_CA.fullmatch(ca):
+            remedy = "Write a name of a domain that you own, or set acme_directory to a CA of your own."
+            yield Problem(item, f"{ca} certifies only names of the public DNS, not {names(private)}.", remedy)
+        by_http = any(one["challenge"] == "http-01" for one in _wanted(Problems(), role, [site], True))
+        if by_http and not _answers_at_80(role, site, declared):
+            remedy = "Add 80 to the ports of its service and of the site, or set acme_challenge: dns."
+            yield Problem(item, "the CA validates only at port 80 of the VIP, which does not lead to it.", remedy)
+
+
+def _answers_at_80(role: Role, site: Site, sites: Any) -> bool:
+    """A service without a port takes all, or those that a firewall mark stands for."""
+    heard = {
+        server["port"] or 80
+        for service in role.topology["virtual_services"]
+        if service["port"] in (0, 80)
+        for server in service["real_servers"]
+        if server["name"] in role.topology["groups"]["web"]
+    }
+    return bool(heard - tls_ports(sites) if site.ports is None else heard.intersection(site.ports))
+
+
 def _directory(problems: Problems, role: Role) -> str:
-    directory = re.sub(r"(?i)^https:", "https:", str(role["directory"]).strip())
+    directory = re.sub(r"(?i)^https:", "https:", in_ascii(str(role["directory"]).strip()))
     if not _DIRECTORY.fullmatch(directory):
         problems.add("acme_directory", "is not a URL with https.", "Write https://ca.example.org/directory.")
     if not Entry(problems, "acme_agree_terms", {"": role["agree_terms"]}, [""]).boolean("", False):
@@ -78,7 +117,7 @@ def _configuration(problems: Problems, role: Role, sites: Sequence[Site], has_pl
         interval = _INTERVALS[0]
     # CAs ask that not all their clients come on the hour.
     offset = crc32(" ".join(sorted(sites[0].server_names)).encode()) % interval
-    email = str(role["email"] or "").strip()
+    email = in_ascii(str(role["email"] or "").strip())
     if not _EMAIL.fullmatch(email):
         problems.add("acme_email", "is not a mail address.", "Write one: ops@example.org.")
     hook = str(role["dns_hook"] or "").strip()

@@ -11,6 +11,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
 from ..module_utils._problems import Problem
+from . import _host_names
 from ._suggestions import meant
 
 PORTS = (1, 65535)
@@ -117,7 +118,9 @@ class Entry:
         """``remedies`` are for keys that people write here, and that have no twin among the known."""
         self.problems = problems
         self.item = item
-        self.values = values
+        self.values: Mapping[str, Any] = {
+            key: _host_names.in_ascii(value) if key in _host_names.KEYS else value for key, value in values.items()
+        }
         for key in values:
             if key not in known:
                 near = meant(str(key), known)

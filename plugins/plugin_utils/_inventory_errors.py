@@ -15,7 +15,7 @@ from ..module_utils._problems import report
 from ._ansible_private import data_loader
 from ._inventory import as_written, inventory, topologies
 from ._inventory_sources import unread
-from ._misspelt import unread_variables
+from ._misspelt import unread_groups, unread_variables
 from ._roles import refusals
 from ._topology.build import build_all
 from ._topology.clusters import doubts
@@ -28,7 +28,7 @@ def topology_errors(hostvars: Mapping[str, Any], groups: Mapping[str, Sequence[s
     if missing:
         return report(missing, "the inventory", "Ansible has read only a part of it, and no host was touched")
     written = as_written(hostvars)
-    for words in unread_variables(groups, written):
+    for words in (*unread_groups(groups), *unread_variables(groups, written)):
         Display().warning(words)
     try:
         built = build_all(groups, lambda own: inventory(hostvars, own, written))

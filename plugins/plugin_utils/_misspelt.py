@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Warnings about unused variables that seem meant for the collection. Other code may use them, so none is an error."""
+"""Warnings about variables and groups that seem meant for the collection. Other code may use them: none is an error."""
 
 from __future__ import annotations
 
 import difflib
+import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cache
+from itertools import product
 
 from ._inventory import Written
 from ._other_roles import equivalent, other_form, our_role
@@ -69,6 +71,26 @@ def unread_variables(groups: Mapping[str, Sequence[str]], written: Written) -> I
     doubts = {name: found for name in names if (found := [*misspelt([name]), *_misplaced(name, tiers, database)])}
     for name in sorted(unused(doubts, hosts, role_variables()) if doubts else ()):
         yield from doubts[name]
+
+
+def unread_groups(groups: Mapping[str, Sequence[str]]) -> Iterator[str]:
+    """Yield a sentence for each that is written almost like one of ours that has no host."""
+    # Where directors or web servers are missing, an error names the groups that may have them.
+    ours = [one for one in (*INVENTORY_GROUPS, "retired", "outside") if one not in ("directors", "web")]
+    for name, group in product([name for name in groups if groups[name] and name not in ours], ours):
+        if not groups.get(group) and _is_written_for(name, group):
+            yield (
+                f"The group {name} means nothing to lvs.ha_web, and the group {group} has no host. If you mean that,"
+                f" rename it, or make it a child: [{group}:children]."
+            )
+
+
+def _is_written_for(name: str, group: str) -> bool:
+    """In another case, with other separators, as "... servers", or with a slip of one letter."""
+    written, right = (re.sub(r"[^a-z]|(server|host|node)s?$", "", one.lower()) for one in (name, group))
+    if group == "replicated_storage" and written in ("replicated", "storagereplicated"):
+        return True
+    return abs(len(written) - len(right)) < 2 and difflib.SequenceMatcher(None, written, right).ratio() > 0.85
 
 
 def _misplaced(name: str, tiers: Mapping[str, Collection[str]], database: bool) -> Iterator[str]:

@@ -19,6 +19,7 @@ from ..module_utils._problems import Problem, report
 from ..module_utils._track_paths import keepalived_weighs
 from . import _certificates
 from ._fields import Entry, Problems, ip, mappings, quote, quote_name
+from ._host_names import in_ascii
 from ._inventory import plain
 from ._monitor_alerts import read_alerts, visits
 from ._role import Role, UnavailableError
@@ -122,7 +123,7 @@ def monitor_errors(values: Mapping[str, Any]) -> str:
     known = plain(values)
     found = problems(known)
     if known.get("certificate") and known.get("key"):
-        names = known.get("names") or ()
+        names = in_ascii(known.get("names")) or ()
         on_nodes = "If the files are on a node, as certbot's are, copy them here: the monitor has no remote."
         found += _certificates.against("monitor_certificate", known["certificate"], known["key"], names, on_nodes)
     return _report(found)
@@ -167,7 +168,7 @@ def problems(values: Mapping[str, Any]) -> list[Problem]:
             found.add(f"monitor_{key}", "not a list.", f"Write [{example}].")
             wanted = []
         for number, name in enumerate(wanted):
-            if not (isinstance(name, str) and pattern.fullmatch(name)):
+            if not (isinstance(name, str) and pattern.fullmatch(in_ascii(name) if key == "names" else name)):
                 found.add(f"monitor_{key}[{number}]", f"{quote(name)} is not a {what}.", f"Write one: {example}.")
     for key, pattern, example in (("retention", _DURATION, "15d"), ("retention_size", _SIZE, "1GB")):
         if not pattern.fullmatch(str(values.get(key))):
@@ -355,7 +356,9 @@ def _with_database(
 def hosts(topology: Mapping[str, Any], node: str, names: Iterable[str]) -> list[str]:
     """Return by which addresses and names browsers and peers may ask a node."""
     return list(
-        dict.fromkeys([*addresses(topology, node), *_public_addresses(topology, [node]), *_known(node), *names])
+        dict.fromkeys(
+            [*addresses(topology, node), *_public_addresses(topology, [node]), *_known(node), *map(in_ascii, names)]
+        )
     )
 
 

@@ -40,6 +40,8 @@ MODULES = dict(_modules())
 GROUPS = {role: tuple(tier for tier in TIERS if role in roles([tier])) for role in roles(TIERS, applications=False)}
 GROUPS["overlay"] = GROUPS["quarantine"] = tuple(TIERS)
 GROUPS["mail"] = ("directors", "web", "monitor")
+# With those whose variables the topology checks, and which only have doubts.
+CHECKED = (*GROUPS, "application", "scheduler")
 # Neither a fact nor anything else that a run defines on its way.
 _NEVER_DEFINED = re.compile(r"'(?!ansible_|role_|packages_|ha_web_topology|__)\w+' is undefined")
 # Roles that report, or accept, a string in place of a list.
@@ -60,7 +62,7 @@ def refusals(
     hosts: Iterable[str],
     variables: Callable[[str], Mapping[str, Any]],
     loader: DataLoader | None,
-    wanted: Sequence[str] = tuple(GROUPS),
+    wanted: Sequence[str] = CHECKED,
 ) -> str:
     """Return the reports of these roles, and warn of their doubts: each once, with the hosts that it is true for."""
     found: dict[str, list[str]] = {}
@@ -91,6 +93,7 @@ class _Host:
         self._roles = [
             role for role, its in GROUPS.items() if role not in off and any(name in groups.get(one, ()) for one in its)
         ]
+        self._doubting = [*self._roles, *(role for role in CHECKED if role in own_roles and role not in GROUPS)]
         defaults = [role_file(role, "defaults/main") for role in self._roles]
         private = [role_file(role, "vars/main") for role in self._roles]
         layers = [*defaults, own, *private, {"inventory_hostname": name}]
@@ -112,7 +115,7 @@ class _Host:
             yield report(list(dict.fromkeys(problems.found)), "the variables of roles", "nothing was changed")
 
     def doubts(self, wanted: Sequence[str]) -> Iterator[str]:
-        for name in self._roles if self._topology else ():
+        for name in self._doubting if self._topology else ():
             module: Any = MODULES.get(name)
             if name in wanted and hasattr(module, "doubts"):
                 with suppress(UnavailableError):

@@ -15,6 +15,7 @@ from .._atomic_write import replace
 from .disk import run
 from .folders import Folders
 from .model import SHELL_ENVIRONMENT, Application, ReleaseError
+from .shell import environment
 
 _BUSY = "a command of an earlier run is still running. Try again when it has ended."
 
@@ -60,6 +61,7 @@ class Commands:
         # The first shell holds the lock as its input: also when the run dies, and not for what the command leaves.
         shell = ["sh", "-c", '"$@" </dev/null; exit', "-", "timeout", "--verbose", "--kill-after=5"]
         known = {**SHELL_ENVIRONMENT, "HOME": pwd.getpwuid(user.uid).pw_dir}
+        known |= environment(application, release, user.gid)
         self._lock.parent.mkdir(exist_ok=True)
         self._lock.touch(0o600)
         with self._lock.open() as lock:
@@ -71,7 +73,7 @@ class Commands:
                     stdin=lock,
                     start_new_session=True,
                     cwd=application.folder(release),
-                    env={**(application.install_env if installs else {}), **known} | application.environment(release),
+                    env={**(application.install_env if installs else {}), **known},
                     user=user.uid,
                     group=user.gid,
                     extra_groups=user.groups if user.uid != os.getuid() else None,

@@ -129,6 +129,8 @@ class Application:
     group: str = ""
     socket: str = ""
     env: dict[str, str] = field(default_factory=dict, repr=False)
+    # Those of its pool that hold for commands too, as php.ini has them.
+    php_settings: dict[str, str] = field(default_factory=dict, repr=False)
     indexes: list[str] = field(default_factory=list)
     mounts: dict[str, str] = field(default_factory=dict)
 
@@ -186,9 +188,13 @@ class Application:
 
     def environment(self, release: str) -> dict[str, str]:
         """Return what its scripts are told, be it for a page or a command."""
-        name = next(iter(self.server_names), urlsplit(self.url).netloc or "localhost").replace("*", "www")
+        url = urlsplit(self.url or "//localhost")
+        own = not self.server_names or any(fnmatchcase(url.hostname or "", one.lower()) for one in self.server_names)
+        host = url.netloc if own else self.server_names[0].replace("*", "www")
+        tls = {"HTTPS": "on", "SERVER_PORT": url.netloc.rpartition("]")[2].partition(":")[2] or "443"}
         root = f"{self.folder(release)}/{self.public}".rstrip("/")
-        return {"HTTP_HOST": name, "SERVER_NAME": name, "DOCUMENT_ROOT": root, **self.env}
+        site = {"HTTP_HOST": host, "SERVER_NAME": re.sub(r":[0-9]+$", "", host), "DOCUMENT_ROOT": root}
+        return {**site, **(tls if url.scheme == "https" else {}), **self.env}
 
     def masked(self, text: str) -> str:
         """Return a command's output without the secrets that are known."""

@@ -17,7 +17,9 @@ from ...module_utils._application.model import MARK, SHARED_FILES, Application, 
 from ...module_utils._users import WEB_USER
 from .._apache import access
 from .._fields import Problems, named
+from .._host_names import in_ascii
 from .._mariadb.accounts import derived_password
+from .._php import command_line
 from .._php.pools import SHARED_SESSIONS, SOCKET
 from . import users
 from .declaration import VARIABLE
@@ -25,6 +27,7 @@ from .settings import DATABASE
 
 Applications = Sequence[Application]
 USUAL_UPLOAD_SIZE = "8m"
+STORAGE_REMEDY = "Put three hosts into the group replicated_storage, or one of its own into the group storage"
 _SESSIONS_SHARE = {"name": "shared"}
 _DATABASE = re.compile(r"\$\{DB_(HOST|NAME|USER|PASSWORD)\}")
 _LIKE_DATABASE = re.compile(r"\$\{(DB_\w+)\}", re.IGNORECASE)
@@ -48,7 +51,7 @@ def shares(
             problems.add(
                 f'{VARIABLE} "{one.name}"',
                 f"its servers share {', '.join(missing)}, and there is no storage host.",
-                f"Put a host into the group storage, or declare the share {one.share(missing[0])} in ha_web_shares.",
+                f"{STORAGE_REMEDY}, or declare the share {one.share(missing[0])} in ha_web_shares.",
             )
     # Where nobody declares shares it is there anyway, and stays.
     sessions = any(one.sessions or value is None for one in applications)
@@ -160,7 +163,7 @@ def placed(one: Application, hosts: Any, pools: Any, mounts: Mapping[str, str]) 
     user = pool.get("user") or WEB_USER
     return replace(
         one,
-        server_names=host.get("server_names") or one.server_names,
+        server_names=in_ascii(host.get("server_names")) or one.server_names,
         front_controller=host.get("front_controller") or one.front_controller,
         indexes=host.get("directory_index") or ["index.php", "index.html"],
         aliases=[str(folder) for folder in (host.get("aliases") or {}).values()],
@@ -170,6 +173,7 @@ def placed(one: Application, hosts: Any, pools: Any, mounts: Mapping[str, str]) 
         group=pool.get("group") or user,
         socket=host.get("php_socket") or pool.get("socket") or (SOCKET.format(name=name) if name else ""),
         env={key: str(value) for owner in (pool, host) for key, value in (owner.get("env") or {}).items()},
+        php_settings=command_line.of_pool(pool),
         mounts={path: mounts[one.share(path)] for path in one.shared},
     )
 

@@ -5,16 +5,21 @@
 from __future__ import annotations
 
 import json
+import os
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict, replace
+from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
 from ...module_utils._application.model import Application, is_below
+from ...module_utils._problems import Problem
+from .._fields import quote
 from .._inventory import plain
 from .._php.pools import SHARED_SESSIONS
 from .._role import Role
 from . import users
+from .declaration import VARIABLE, is_git
 from .derived import guarded, placed, session_store, with_database
 from .renewal import Renewal
 from .settings import HOST, PURGE, URL
@@ -47,6 +52,16 @@ def configure(role: Role, renews: Sequence[str] = (), php: Mapping[str, Any] | N
             if entrances.get(one.name, {}).get("address")
         ],
     }
+
+
+def doubts(role: Role) -> Iterator[Problem]:
+    """No error: the source may be fetched or built before it is deployed."""
+    for one in role.applications:
+        path = Path(os.path.expanduser(one.source))
+        if not (is_git(one) and ":" in one.source) and not os.path.exists(path):
+            where = "" if path.is_absolute() else f", relative to {Path.cwd()}"
+            remedy = "Put it there before you deploy, or correct the path."
+            yield Problem(f'{VARIABLE} "{one.name}"', f"source {quote(one.source)} does not exist{where}.", remedy)
 
 
 def configured(role: Role, applications: Sequence[Application]) -> list[Application]:

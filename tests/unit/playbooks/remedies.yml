@@ -162,3 +162,20 @@ an interface for each director:
     routers: [{name: one, interface: "{{ nic }}"}]
     warning: ["interface: {lvs1: ..., lvs2: ...}"]
   - routers: [{name: one, interface: {lvs1: eth0, lvs2: ens3}}]
+groups that are almost ours:
+  - groups: "[directors]; lvs[1:2]; [web]; web[1:2]; [Storage_Servers]; post1; [monitoring]; post1; [monitored]; lvs1"
+    ha_web_applications: [{name: shop, source: /etc, shared: [data]}]
+    error: [group replicated_storage]
+    warning: ["make it a child: [storage:children]"]
+  - groups: "[directors]; lvs[1:2]; [web]; web[1:2]; [storage]; post1; [retierd]; post1"
+    warning: [the group retired has no host]
+  - groups: "[directors]; lvs[1:2]; [web]; web[1:2]; [storage]; post1; [monitors]; lvs1; [replicatedStorage]; lvs2"
+    warning: [the group monitor has no host, the group replicated_storage has no host]
+  - groups: "[directors]; lvs[1:2]; [web]; web[1:2]; [storage]; post1; [monitors]; lvs1; [monitor:children]; monitors"
+a source that is not there:
+  - {ha_web_applications: [{name: shop, source: shop.tar.gz}], warning: ['"shop.tar.gz" does not exist, relative to']}
+  - {ha_web_applications: [{name: shop, source: /none/shop.git}], warning: [does not exist. Put it there]}
+  - ha_web_applications: [{name: shop, source: "git@git.example.org:shop.git"}]
+a day that has passed:
+  - {ha_web_tasks: [{name: sale, command: "true", schedule: 2020-04-01 09:00}], warning: [never comes again]}
+  - ha_web_tasks: [{name: sale, command: "true", schedule: 04-01 09:00}]

@@ -81,9 +81,9 @@ challenges:
   - nginx_sites:
       - {name: one, tls: *tls, redirect: false, raw: [deny all;], routes: [{<<: *tokens, raw: [allow all;]}]}
   - acme_agree_terms: true
-    nginx_sites: [{name: one, server_names: [one.test], tls: acme, routes: [*tokens]}]
+    nginx_sites: [{name: one, server_names: [example.org], tls: acme, routes: [*tokens]}]
     warning: [nginx answers them itself]
-  - nginx_sites: [{name: one, server_names: [one.test], tls: acme}]
+  - nginx_sites: [{name: one, server_names: [example.org], tls: acme}]
 certificates of certbot:
   - services: [{name: web, ports: [80, 443]}]
     nginx_sites: [{name: one, tls: {certificate: /nonexistent/fullchain.pem, key: /nonexistent/privkey.pem}}]

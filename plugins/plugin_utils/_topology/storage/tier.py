@@ -49,7 +49,7 @@ def read(reader: Reader, declared: Declaration) -> None:
         if not declared.shares and any(isinstance(one, dict) and one.get("store") == "shared" for one in sessions):
             declared.warnings.append(
                 "php_sessions: the store is shared, and no folder is. "
-                "Put a host into the group storage, or declare ha_web_shares."
+                f"{applications.STORAGE_REMEDY}, or declare ha_web_shares."
             )
 
 

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.lvs.ha_web.plugins.filter.deprecated import nginx_errors
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._acme import configure, new_keys
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._acme import configure, doubts, new_keys
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._nginx import role as nginx
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from unit.support.nginx_conf import render
@@ -141,6 +141,37 @@ def test_timer_fires_when_a_turn_begins(interval: int, pattern: str) -> None:
     assert re.fullmatch(pattern, result["calendar"])
     parts = [int(one) for one in re.findall(r"(?<!/)\b\d+", result["calendar"])]
     assert sum(part * 60**place for place, part in enumerate(parts[::-1])) == json.loads(result["text"])["offset"]
+
+
+def doubted(**variables: Any) -> str:
+    variables = {"nginx_sites": [site()], **variables}
+    topology = build(short(**variables)).as_dict()
+    return " ".join(one.message for one in doubts(role("acme", ha_web_topology=topology, **variables)))
+
+
+@pytest.mark.parametrize("name", ["blog.local", "A.LAN", "a.home.arpa", "*.b.internal", "shop.test", "a.localhost"])
+def test_public_ca_certifies_no_private_name(name: str) -> None:
+    sites = [site(WWW, "local.example.org", name)]
+    assert doubted(nginx_sites=sites).endswith(f"only names of the public DNS, not {name.lower()}.")
+    assert doubted(nginx_sites=sites, acme_directory="https://acme.zerossl.com/v2/DV90")
+    assert not doubted(nginx_sites=sites, acme_directory=DIRECTORY)
+
+
+@pytest.mark.parametrize(
+    ("variables", "reached"),
+    [
+        ({}, True),
+        ({"ha_web_vip": "192.0.2.100:8000"}, False),
+        ({"ha_web_virtual_services": [{"name": "web", "ports": [8000, 443]}]}, False),
+        ({"ha_web_virtual_services": [{"name": "web", "ports": [8000, 443]}], "acme_challenge": "dns"}, True),
+        (
+            {"ha_web_virtual_services": [{"name": "web", "ports": [80, 81, 443]}], "nginx_sites": [site(ports=[81])]},
+            False,
+        ),
+    ],
+)
+def test_ca_asks_at_port_80(variables: dict[str, Any], reached: bool) -> None:
+    assert ("port 80" not in doubted(**variables)) is reached
 
 
 def answer(keys: Any = "", **certificates: str) -> dict[str, Any]:

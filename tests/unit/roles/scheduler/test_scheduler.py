@@ -4,8 +4,10 @@
 
 from __future__ import annotations
 
+import json
 import os
 import pwd
+import shlex
 import time
 from dataclasses import replace
 from pathlib import Path
@@ -13,6 +15,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.lvs.ha_web.plugins.module_utils._application import live
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import MARK, Application
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._php import command_line
 from ha_web.scheduler import fitness, settings, task
 from ha_web.scheduler.daemon import Scheduler
 from ha_web.scheduler.process import Termination
@@ -107,6 +110,18 @@ def test_next_run_waits_for_the_last_or_for_its_lease(server):
     assert server.started == [0, 60]
 
 
+def test_times_that_are_lost_to_a_run_that_does_not_end_are_late(server):
+    states = []
+    for second in range(0, 540, 30):
+        states.append(server.at(second, ends=False))
+        server.store.renew("job", NOON)
+    assert [(one.state, one.reason) for one in states[-2:]] == [
+        ("running", ""),
+        ("late", "its last run has not ended on web1"),
+    ]
+    assert server.at(520, 522).state == "running"
+
+
 def test_run_whose_host_fell_silent_is_lost_and_not_repeated(server):
     server.declare(calendars=["12:00 UTC"])
     assert (server.at(0, 61, ends=False).state, server.started) == ("lost", [0])
@@ -180,6 +195,38 @@ def test_run_has_its_release_and_tells_no_secret(server):
     )
     assert result.problem == "ended with status 3"
     assert result.output.splitlines() == [*map(str, range(84, 101)), f"******** {NOON}", server.shop.folder("one"), "�"]
+
+
+def test_run_has_the_scheme_and_the_settings_of_its_site(server):
+    pool = {
+        "php_value": {"date.timezone": "Asia/Tokyo", "error_reporting": "E_ERROR | E_PARSE", "memory_limit": "2M"},
+        "php_admin_value": {"user_agent": 'a "b"; $c', "disable_functions": "ini_get", "open_basedir": "/none"},
+        "settings": {"php_flag[short_open_tag]": False},
+    }
+    server.shop = replace(server.shop, url="https://shop.test:8443", php_settings=command_line.of_pool(pool))
+    script = (
+        "echo json_encode([...array_map('ini_get', ['date.timezone', 'error_reporting', 'user_agent']),"
+        " ini_get('memory_limit'), count(explode(',', php_ini_scanned_files())) > 1,"
+        " $_SERVER['HTTPS'], $_SERVER['HTTP_HOST'], $_SERVER['SERVER_NAME'], $_SERVER['SERVER_PORT']]);"
+    )
+    told = json.loads(server.run(application="shop", command=f"php -r {shlex.quote(script)}").output)
+    assert told == ["Asia/Tokyo", "5", 'a "b"; $c', "-1", True, "on", "shop.test:8443", "shop.test", "8443"]
+
+
+@pytest.mark.parametrize(
+    ("url", "names", "expected"),
+    [
+        ("", [], ["localhost", None]),
+        ("http://192.0.2.1", [], ["192.0.2.1", None]),
+        ("https://[2001:db8::1]", [], ["[2001:db8::1]", "443"]),
+        ("https://www.shop.test", ["shop.test", "*.Shop.test"], ["www.shop.test", "443"]),
+        ("https://cdn.test", ["origin.test"], ["origin.test", "443"]),
+    ],
+)
+def test_host_is_that_of_the_url_if_the_site_has_that_name(server, url, names, expected):
+    told = replace(server.shop, url=url, server_names=names).environment("one")
+    assert [told["HTTP_HOST"], told.get("SERVER_PORT")] == expected
+    assert ("HTTPS" in told) == url.startswith("https")
 
 
 def test_timeout_ends_what_runs_in_the_background_too(server):

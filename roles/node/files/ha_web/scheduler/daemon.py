@@ -14,7 +14,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import re
 from ansible_collections.lvs.ha_web.plugins.module_utils._timetable import Timetable
 
 from ..systemd import Notifier
-from . import fitness, metrics, settings, task, worker
+from . import STILL_RUNNING, fitness, metrics, settings, task, worker
 from .metrics import Report
 from .process import termination
 from .settings import Settings
@@ -123,8 +123,9 @@ class Scheduler:
                 return Report(
                     row._replace(planned=planned, host=self.known.host, running=True), timetable.after(planned)
                 )
-        late = bool(due and now - due > _LATE_S and not busy and reason != fitness.MAINTENANCE)
-        return Report(row, due, late, reason)
+        # A time may wait for the last run. After start_within it is lost.
+        late = bool(due and now - due > _LATE_S + busy * one.start_within and reason != fitness.MAINTENANCE)
+        return Report(row, due, late, reason or (f"{STILL_RUNNING} on {row.host}" if late and busy else ""))
 
     def _choose(self, key: str, done: int, now: int) -> int | None:
         """Return the planned time to claim now: the oldest that may still start."""

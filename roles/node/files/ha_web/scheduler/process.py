@@ -17,7 +17,7 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from typing import IO
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._application import secret
+from ansible_collections.lvs.ha_web.plugins.module_utils._application import secret, shell
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import SHELL_ENVIRONMENT, Application
 
 _LINES, _CHARACTERS = 20, 2000
@@ -50,7 +50,7 @@ class Process:
             stderr=subprocess.STDOUT,
             start_new_session=True,
             cwd=application.folder(release) if application else "/",
-            env=environment | (application.environment(release) if application else {}),
+            env=environment | (shell.environment(application, release, gid) if application else {}),
             user=account.pw_uid,
             group=gid,
             extra_groups=os.getgrouplist(account.pw_name, gid) if account.pw_uid != os.getuid() else None,

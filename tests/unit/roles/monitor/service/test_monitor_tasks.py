@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import pytest
-from ha_web.scheduler import metrics
+from ha_web.scheduler import STILL_RUNNING, metrics
 from ha_web.scheduler.metrics import Report
 from ha_web.scheduler.settings import Settings, Task
 from ha_web.scheduler.store import Result, Row
@@ -69,6 +69,16 @@ def test_task_of_all_servers_has_a_row_for_each(tmp_path):
         "The task blog:cron is late on web1: it has not started at 2025-11-24 15:56 UTC,"
         " because blog is being migrated."
     )
+
+
+def test_run_that_does_not_end_is_named_with_its_server(tmp_path):
+    report = Report(DONE._replace(running=True), AT - 500, True, f"{STILL_RUNNING} on web2")
+    [finding] = told(configuration(tmp_path), both(report))["findings"]
+    assert finding["text"] == (
+        "The task blog:cron has lost its planned times since 2025-11-24 15:51 UTC,"
+        " because its last run has not ended on web2."
+    )
+    assert "declare that as a worker" in finding["remedy"]
 
 
 def test_dead_server_is_why_its_task_is_lost_or_cannot_start(tmp_path):

@@ -8,6 +8,7 @@ import time
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from ...scheduler import STILL_RUNNING
 from .. import tasks
 from ..view import reach
 from .backups import tells_of
@@ -65,8 +66,15 @@ def _task(task: Mapping[str, Any], web: list[str]) -> Iterator[Finding]:
     name, state = task["name"], task["state"]
     alerts = [{"task": name, "node": task["only"]}]
     again = f"To run it now, as root on {task['only'] or 'a web server'}: systemctl start ha-web-task@{name}"
-    if state == "late":
-        due = time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(task["due"]))
+    due = time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(task["due"] or 0))
+    if state == "late" and any(one.startswith(STILL_RUNNING) for one in task["reasons"]):
+        text = f"The task {name} has lost its planned times since {due}, because {STILL_RUNNING} on {task['server']}."
+        remedy = (
+            "What a command leaves in the background is part of its run: declare that as a worker. A long task needs"
+            f" a slower schedule, or overlap. To end this run, there: systemctl stop 'ha-web-task@{name}:*'"
+        )
+        yield Finding("warning", "task_late", text, remedy, [task["server"]], alerts)
+    elif state == "late":
         text = f"The task {name} is late{task['only'] and ' on '}{task['only']}: it has not started at {due}"
         yield Finding(
             "warning", "task_late", f"{text}{_because(task)}.", again, [task["only"]] if task["only"] else web, alerts
