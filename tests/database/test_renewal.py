@@ -8,10 +8,13 @@ import json
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.lvs.ha_web.plugins.module_utils._galera import accounts, layout, renewals, state
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._mariadb.accounts import password_hash
+from ha_web.scheduler import settings
+from ha_web.scheduler.store import Store, StoreError
 from lab import galera
 from lab.report import wait_for
 
@@ -96,6 +99,19 @@ def test_request_that_is_under_way_may_end_and_later_ones_are_left_alone(site):
         assert request.communicate("SELECT 2;")[0] == "2\n"
         shutting.result()
     assert later.communicate("SELECT 3;")[0] == "3\n"
+
+
+def test_task_that_outlasts_a_renewal_takes_the_new_password(site, monkeypatch):
+    site.sql("GRANT ALL ON shop.* TO blog")
+    login = {"host": "192.0.2.1", "user": "blog", "database": "shop"}
+    store = Store("web1", {**login, "password": "old"})
+    assert store.rows() == {}
+    monkeypatch.setattr(settings, "load", lambda: SimpleNamespace(database={**login, "password": "new"}))
+    take("shut_out", "new")
+    for _refusal in ("ended", "denied"):
+        with pytest.raises(StoreError):
+            store.rows()
+    assert store.rows() == {}
 
 
 def test_second_password_outside_a_renewal_is_taken_away(site):

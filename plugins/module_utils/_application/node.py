@@ -160,7 +160,7 @@ class Node:
         secret.keep(application.home, new_secret)
         if application.secrets and not secret.read(application.home):
             raise ReleaseError("it has not received its secret. Run this again.")
-        application = self._application = secret.filled(application)
+        application = self._application = secret.filled(self._declared)
         maintenance.follow(application, plan["maintenance"])
         if release in self._releases():
             Overlay(application, release).refuse_foreign()

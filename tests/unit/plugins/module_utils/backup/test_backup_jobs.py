@@ -14,6 +14,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from ansible_collections.lvs.ha_web.plugins.module_utils._application import secret
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.node import Node
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup import jobs, repository, restore, shares, status
@@ -249,6 +250,29 @@ def test_whole_site_brings_release_secret_and_name_back(server):
     assert server.settings.read("site") == "site-20260101-000000-0001"
     server.change(vip="192.0.2.200")
     assert not planned(server).site
+
+
+def test_no_restore_brings_a_renewed_secret_back_in_silence(server):
+    def restored(**request):
+        made = planned(server, **request)
+        with opened(server.settings, locks=False) as restic:
+            restore.applications(restic, made, [application])
+        return "\n".join(made.words)
+
+    server.release("shop-0123abcd")
+    application = Application("shop", str(server.home), gate="")
+    back_up(server)
+    before = server.catalogue().backups[0].id
+    secret.renew(application)
+    renewed = secret.tell(application.home)
+    back_up(server)
+    assert "NOT RESTORED: the secrets of shop, which were renewed" in restored(backup=before)
+    assert secret.tell(application.home) == renewed
+    shutil.rmtree(server.home)
+    assert "WARNING: the secrets of shop were renewed after this backup" in restored(backup=before)
+    assert secret.read(application.home) == "first"
+    assert "renewed" not in restored(overwrite=True)
+    assert secret.tell(application.home) == renewed
 
 
 def test_nothing_is_backed_up_during_a_restore(server):

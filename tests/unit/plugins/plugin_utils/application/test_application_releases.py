@@ -535,6 +535,34 @@ def test_secrets_are_equal_everywhere_and_kept(servers: Servers) -> None:
     assert secret.filled(servers.application("b")).install_env["A"] == "sawM0bLGc53Ka7glAaP7ue9vLCre74Lg"
 
 
+def test_renewed_secret_reaches_all_servers_and_releases_and_no_former_one_is_lost(servers: Servers) -> None:
+    servers.keys |= {"secrets": ["A"], "files": {".env": "${A}"}}
+    servers.deploy("same", "1")
+    servers.deploy("new", "2")
+    values = [servers.read(".env", "a")]
+    for _renewal in range(2):
+        secret.renew(servers.application("b"))
+        values.append(secret.filled(servers.application("b")).install_env["A"])
+    assert [one["words"] for one in findings("shop", servers.seen(), "a")] == ["its secret is not as declared"]
+    servers.deploy("same", hosts="cab")
+    assert (len(set(values)), servers.read(".env", "abc")) == (3, values[2] * 3)
+    assert not servers.plan("same", hosts="abc")["working"]
+    servers.deploy("former")
+    assert (servers.read(), servers.read(".env")) == ("11", values[2] * 2)
+    for file in (servers.home(host) / secret.FORMER for host in "abc"):
+        assert [one["values"]["A"] for one in json.loads(file.read_text())] == values[1::-1]
+        assert file.stat().st_mode & 0o777 == 0o600
+
+
+def test_crash_in_a_renewal_leaves_the_secret_valid(servers: Servers) -> None:
+    servers.keys |= {"secrets": ["A"], "files": {".env": "${A}"}}
+    servers.deploy("same")
+    before = (servers.home() / "secret").read_text()
+    secret.renew(servers.application("a"))
+    (servers.home() / "secret").write_text(before)
+    assert not servers.plan("same")["working"]
+
+
 def test_it_must_be_clear_who_inherits_a_secret() -> None:
     new = [Application(name, "", "", secrets=["A"]) for name in "bc"]
     seen = {name: {"web1": {"secret": "1" * (name == "a"), "in_service": name == "a"}} for name in "abc"}
