@@ -159,3 +159,13 @@ def test_no_secret_is_in_a_log_or_a_command_line(outside):
     assert not any(SECRET in text for text in outside.everywhere(shown))
     inside = "nsenter --mount --target $(systemctl show --property MainPID --value ha-web-monitor)"
     assert outside.everywhere(f"{inside} ls /etc/ha-web-monitor/channels") == ["", "", ""]
+
+
+def test_units_feed_their_watchdogs(outside):
+    show = "systemctl show --value --property {} ha-web-monitor-{}"
+    for channel in ("mail", "webhook", "heartbeat"):
+        started, fed, restarts = (
+            int(outside.cluster.run("host2", show.format(name, channel)))
+            for name in ("ExecMainStartTimestampMonotonic", "WatchdogTimestampMonotonic", "NRestarts")
+        )
+        assert fed - started > 30e6 and not restarts
