@@ -41,7 +41,8 @@ def test_it_needs_neither_ansible_nor_the_rest_of_the_collection(tmp_path):
 
 def test_roles_call_only_commands_that_exist_and_template_no_program():
     templates = {file: file.read_text() for file in REPO.glob("roles/*/templates/**/*.j2")}
-    called = set(re.findall(r"/usr/local/bin/ha-web ([a-z-]+)", "".join(templates.values())))
+    called = set(re.findall(r"/usr/local/bin/ha-web ([a-z%-]+)", "".join(templates.values())))
+    called = {one.replace("%j", channel) for one in called for channel in ("mail", "webhook", "heartbeat")}
     assert len(called) > 20 and called <= COMMANDS.keys()
     assert [file.name for file, text in templates.items() if re.search(r"(?m)^#!/", text)] == ["ha-web.j2"]
 
