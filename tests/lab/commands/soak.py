@@ -17,7 +17,11 @@ from . import lanes
 PYTEST = (sys.executable, "-m", "pytest", "-rP")
 # Parts that need the same cluster, in an order in which they can share it. Each other part is about how its own
 # cluster is deployed, changed or removed.
-GROUPS = {"operations": ("on_call", "disks", "replacements"), "inventories": ("samples", "ports", "changes")}
+GROUPS = {
+    "operations": ("on_call", "disks", "replacements"),
+    "inventories": ("samples", "ports", "changes"),
+    "public": ("mail", "alerts"),
+}
 _FAILOVERS = "make bench-faults && molecule side-effect -s faults && molecule destroy -s faults"
 
 
