@@ -14,6 +14,7 @@ from urllib.parse import quote as percent_encoded
 from ..module_utils._application.model import Application
 from ._application.derived import guarded
 from ._fields import Entry, Problems, quote
+from ._host_names import in_ascii
 from ._mail.relay import QUEUE, Relay, read_relay
 from ._topology.declared.mail import ADDRESS, MAIL_KEYS, read_mail
 from ._topology.model import bracketed, endpoint
@@ -97,7 +98,7 @@ def _url(value: Any) -> SplitResult | None:
         return None
     try:
         parts = urlsplit(value.strip())
-        name = (parts.hostname or "").encode("idna").decode()
+        name = in_ascii(parts.hostname or "").encode("ascii").decode()
         host = bracketed(name) + (f":{parts.port}" if parts.port else "")
     except ValueError:
         return None

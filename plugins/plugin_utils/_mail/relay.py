@@ -6,13 +6,13 @@ from __future__ import annotations
 
 import ipaddress
 import re
-from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 from ssl import PROTOCOL_TLS_CLIENT, SSLContext, SSLError
 from typing import Any
 
 from .._fields import PORTS, Entry, Problems, ip, quote, with_port
+from .._host_names import in_ascii
 
 VARIABLE = "ha_web_mail_relay"
 KEYS = ("host", "port", "user", "password", "sender", "tls", "ca")
@@ -91,10 +91,8 @@ def is_loopback(host: str) -> bool:
 
 def _name(text: str) -> str:
     """Return a host name as the DNS has it, or an empty string."""
-    with suppress(UnicodeError):
-        if HOST.fullmatch(name := text.strip().removesuffix(".").encode("idna").decode().lower()):
-            return name
-    return ""
+    name: str = in_ascii(text.strip()).removesuffix(".").lower()
+    return name if HOST.fullmatch(name) else ""
 
 
 def _server(entry: Entry, usual: int) -> tuple[str, int]:

@@ -211,7 +211,7 @@ def _systemd_weekdays(text: str) -> list[int]:
 
 def _systemd_last_days(text: str) -> list[int]:
     """~07/1 are the last seven."""
-    found = []
+    found: list[int] = []
     for item in text.split(","):
         if repeated := re.fullmatch(r"([0-9]{1,2})/([0-9]{1,2})", item):
             [first] = _systemd_field(repeated[1], "day from the end", 1, 28)

@@ -88,8 +88,9 @@ def start() -> None:
 
 def order(name: str) -> str:
     account, server = (pairs.openssl("ecparam", "-genkey", "-noout", "-name", "prime256v1") for _key in range(2))
-    unused: dict[str, Any] = dict.fromkeys(Keys.__annotations__, "")
-    keys = Keys(**unused | {"directory": f"https://127.0.0.1:{PROXY}/dir", "account": account, "server": server})
+    values: dict[str, Any] = dict.fromkeys(Keys.__annotations__, "")
+    values.update(directory=f"https://127.0.0.1:{PROXY}/dir", account=account, server=server)
+    keys = Keys(**values)
     configuration = Configuration([], ["127.0.0.1"], 0, 900, 0, "", {}, "", {})
     try:
         pair = pairs.join(authority.order(Wanted(name, 443, "http-01"), configuration, keys, Path("/tmp")), server)
