@@ -31,7 +31,8 @@ def site(public_site):
 @pytest.fixture(scope="module")
 def provider(site):
     yield Provider(site.cluster)
-    site.variables.pop(RELAY, None)
+    for name in (RELAY, "monitor_mail"):
+        site.variables.pop(name, None)
     site.blog.pop("tasks", None)
 
 
@@ -69,17 +70,16 @@ def test_mail_server_of_the_host_is_not_replaced(site, provider):
 
 @pytest.mark.step
 def test_relay_is_added_to_a_serving_site(site, provider):
-    site.variables |= {RELAY: provider.declared}
+    site.variables |= {RELAY: provider.declared, "monitor_mail": "ops@example.test"}
     site.blog["tasks"] = [TASK]
     said = site.run("site", "--tags=mail", "--check", "--diff")
     site.cluster.run("host1", "test ! -e /etc/postfix")
-    said += site.run("site", "--diff")
+    said += site.run("site", "--diff", "--tags=php,scheduler,monitor")
     assert PASSWORD[:6] not in said
     for host in site.cluster.web:
         assert try_mail(site, host).endswith("exit 0\n")
     for mail in provider.expect("Test mail", 3):
-        assert mail["Return-Path"] == f"<{SENDER}>"
-        assert "ESMTPSA" in mail["Received"]
+        assert (mail["X-MailFrom"], mail["X-Logged-In"]) == (SENDER, "True")
 
 
 def test_password_reset_and_mail_of_a_task_arrive(site, provider):
@@ -89,6 +89,12 @@ def test_password_reset_and_mail_of_a_task_arrive(site, provider):
         assert mail["From"] == f"WordPress <{SENDER}>"
     wait_for("the task's mail", lambda: provider.mails("Of a task"), 180, every=3)
     site.cluster.run("host2", "php -r 'exit(apcu_enabled() && ini_get(\"mysqlnd.net_read_timeout\") == 3600 ? 0 : 1);'")
+
+
+def test_alert_arrives(site, provider):
+    site.cluster.run("host3", "ha-web test-alert")
+    [mail] = provider.expect("Test alert")
+    assert (mail["From"].addresses[0].addr_spec, mail["X-Logged-In"]) == (SENDER, "True")
 
 
 def test_php_cannot_read_the_password(site, provider):
@@ -147,7 +153,7 @@ def test_postfix_stays_until_its_queue_is_empty(site, provider):
     site.cluster.run("host1", "postsuper -h ALL")
     provider.start()
     site.variables[RELAY] = f"{provider.address}:2525"
-    del site.blog["tasks"]
+    del site.blog["tasks"], site.variables["monitor_mail"]
     assert "host1 keeps Postfix for the" in " ".join(site.run().split())
     for host in ("host2", "host3"):
         site.cluster.run(host, "test ! -e /etc/postfix && test ! -e /usr/sbin/postfix")
@@ -160,8 +166,7 @@ def test_postfix_stays_until_its_queue_is_empty(site, provider):
     ):
         php_mail(site, "host2", f"Directly {number}", more)
         [mail] = provider.expect(f"Directly {number}")
-        assert mail["Return-Path"] == f"<{sender}>"
-        assert mail["Received"].startswith("from host2.blog.example.test")
+        assert (mail["X-MailFrom"], mail["X-Greeting"]) == (sender, "host2.blog.example.test")
     assert try_mail(site, "host2").endswith("exit 0\n")
 
     site.cluster.run("host1", "postsuper -H ALL")

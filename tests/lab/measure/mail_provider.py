@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""A mail provider in the client node: OpenSMTPD, which demands TLS and a login."""
+"""A mail provider in the client node: aiosmtpd, which demands TLS and a login."""
 
 from __future__ import annotations
 
@@ -12,31 +12,23 @@ from typing import Any
 
 from ..cluster import Cluster
 from ..report import wait_for
+from ..settings import IN_NODES
 
 NAME, USER, SENDER = "smtp.example.test", "site@example.test", "site@example.test"
 PASSWORD = "a #wörd: $with \"all\" 'kinds' {item}"
 _HOME = "/etc/mail-provider"
-_BOX = "/home/reader/Maildir/new"
+_BOX = f"{_HOME}/box/new"
 _INSTALL = f"""set -e
-test -x /usr/sbin/smtpd || {{ apt-get update; DEBIAN_FRONTEND=noninteractive apt-get install --yes opensmtpd; }}
-id reader || useradd --create-home reader
-mkdir --parents {_HOME}; cd {_HOME}
-openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out certificate -subj /CN={NAME} \\
-    -addext subjectAltName=DNS:{NAME}
-echo {USER} "$(smtpctl encrypt {shlex.quote(PASSWORD)})" >users
-cat >/etc/smtpd.conf <<END
-pki provider cert "{_HOME}/certificate"
-pki provider key "{_HOME}/key"
-table users file:{_HOME}/users
-table readers {{ "@" = reader }}
-listen on 0.0.0.0 port 587 tls-require pki provider auth <users>
-listen on 0.0.0.0 port 465 smtps pki provider auth <users>
-listen on 0.0.0.0 port 2525 tag own_network
-action "box" maildir virtual <readers>
-match from auth mail-from "@example.test" for domain "example.test" action "box"
-match from any tag own_network for domain "example.test" action "box"
-END
-rm --force {_BOX}/*
+python3 -c 'import aiosmtpd' || {{ apt-get update; apt-get install --yes --no-install-recommends python3-aiosmtpd; }}
+systemctl stop mail-provider || true
+rm --recursive --force {_HOME}; mkdir {_HOME}; cd {_HOME}
+openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out certificate \\
+    -subj /CN={NAME} -addext subjectAltName=DNS:{NAME}
+printf %s {shlex.quote(f"{USER}:{PASSWORD}")} >login
+printf %s {shlex.quote((IN_NODES / "mail_provider.py").read_text())} >server.py
+"""
+_START = f"""systemd-run --collect --unit=mail-provider --working-directory={_HOME} python3 server.py
+timeout 90 sh -c 'until ss --listening --numeric --tcp | grep --quiet :2525; do sleep 0.2; done'
 """
 
 
@@ -55,10 +47,10 @@ class Provider:
         self.declared: dict[str, Any] = {"host": NAME, "user": USER, "password": PASSWORD, "sender": SENDER, "ca": ca}
 
     def start(self) -> None:
-        self._cluster.run(self._cluster.client, "systemctl reset-failed opensmtpd; systemctl restart opensmtpd")
+        self._cluster.run(self._cluster.client, _START)
 
     def stop(self) -> None:
-        self._cluster.run(self._cluster.client, "systemctl stop opensmtpd")
+        self._cluster.run(self._cluster.client, "systemctl stop mail-provider")
 
     def mails(self, subject: str) -> list[EmailMessage]:
         """Return all that have these words in their subject."""
