@@ -43,7 +43,7 @@ _PUBLIC_CA = re.compile(
 _PRIVATE_ENDINGS = (
     *("local", "localhost", "test", "example", "invalid", "internal", "onion", "alt", "arpa", "home", "corp", "mail"),
     *("lan", "localdomain", "localnet", "domain", "intranet", "intra", "intern", "private", "priv", "lab", "loc"),
-    *("lokal", "localdev", "homelab", "staging", "stage", "vpn", "dmz", "svc", "consul", "docker", "vagrant", "lxd"),
+    *("localdev", "homelab", "staging", "stage", "vpn", "dmz", "svc", "consul", "docker", "vagrant", "lxd"),
 )
 _HOOK_FILE = "/etc/ha-web-acme/dns-hook"
 _KEY_FIELDS = {"directory", "generation", "created", "account", "jwk", "thumbprint", "server", "server_public"}

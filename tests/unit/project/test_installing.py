@@ -65,6 +65,7 @@ def test_the_archive_works_and_speaks_in_lines(tmp_path: Path) -> None:
     (tmp_path / "inventory").mkdir()
     hosts = re.findall(r"```yaml\n(.*?)```", (REPO / "README.md").read_text(), re.S)[0]
     (tmp_path / "inventory/hosts.yml").write_text(f"{hosts}    vault_editor_password: a secret\n")
+    (tmp_path / "wordpress.tar.gz").touch()
     [summary] = re.findall(r"=> (\{.*?^\})", typed(tmp_path, VALIDATE), re.M | re.S)
     assert json.loads(summary)["msg"][0].startswith("web   192.0.2.100:80 ")
     refused = typed(tmp_path, f"{VALIDATE} -e ha_web_vip=nonsense", code=2)

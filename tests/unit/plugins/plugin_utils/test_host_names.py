@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+from unicodedata import normalize
+
 import pytest
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._host_names import in_ascii
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
@@ -16,7 +18,7 @@ TYPED, BOOKS = "bücher.example.org", "xn--bcher-kva.example.org"
 @pytest.mark.parametrize(
     ("typed", "expected"),
     [
-        *((one, BOOKS) for one in (TYPED, "BÜCHER.example.org", "bu\u0308cher.example.org", "bücher\u3002example.org")),
+        *((one, BOOKS) for one in (TYPED, "BÜCHER.example.org", normalize("NFD", TYPED), "bücher\u3002example.org")),
         ("straße.de", "xn--strae-oqa.de"),
         ("*.пример.рф", "*.xn--e1afmkfd.xn--p1ai"),
         ("भारत", "xn--h2brj9c"),
