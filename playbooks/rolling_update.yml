@@ -172,6 +172,12 @@
         keepalived_standby: false
       when: __update_yields
 
+    # The check of its updates would come within the hour.
+    - name: Refresh the findings of updates, and end a stop of the weekly one
+      lvs.ha_web.sh:
+        cmd: test ! -e /var/lib/ha-web/updates/state.json || /usr/local/bin/ha-web updates resume
+      when: lookup('lvs.ha_web.argument', 'update_all') and not ansible_check_mode
+
     - name: Show the result
       ansible.builtin.debug:
         msg: "{{ report | lvs.ha_web.readable }}"

@@ -5,7 +5,6 @@ major_changes:
     has been tried. See ``docs/rented-hosts.md``.
 minor_changes:
   - Replicated storage can begin with one host, and grow to three.
-  - Where needrestart is installed, it no longer restarts the cluster's daemons. Use ``rolling_update`` after upgrades.
   - Where MariaDB has an AppArmor profile, the roles add their paths to ``/etc/apparmor.d/local/mariadbd``.
 bugfixes:
   - Large uploads of WordPress to replicated storage could time out, because PHP wrote them 8 KiB at a time.

@@ -54,8 +54,9 @@ class ActionModule(ActionBase):
             host, why = self._task.delegate_to, result.get("msg", "")
             return {"changed": False, "warnings": [f"This run's claim on {host} was not updated: {why}"]}
         if holder := result.get("holder"):
+            process = f" (process {holder['pid']})" if holder["pid"] else ""
             result["msg"] = (
-                f"{holder['who']} is changing this cluster (process {holder['pid']}), so this run stops here. Run it "
+                f"{holder['who']} is changing this cluster{process}, so this run stops here. Run it "
                 f"again when that one has ended. If it has died, wait {math.ceil(holder['left'] / 60)} min."
             )
         return result

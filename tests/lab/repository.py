@@ -15,8 +15,8 @@ for one in *.deb; do
   dpkg-deb --field $one
   printf 'Filename: ./%s\\nSize: %s\\nSHA256: %s\\n\\n' $one $(stat -c %s $one) $(sha256sum <$one | cut -c -64)
 done >Packages
-printf 'Label: Lab\\nSuite: lab-security\\nDate: %s\\nSHA256:\\n %s %s Packages\\n' \\
-  "$(date -Ru)" $(sha256sum <Packages | cut -c -64) $(stat -c %s Packages) >Release
+printf 'Label: %s\\nSuite: lab-security\\nDate: %s\\nSHA256:\\n %s %s Packages\\n' \\
+  "${{label:-Lab}}" "$(date -Ru)" $(sha256sum <Packages | cut -c -64) $(stat -c %s Packages) >Release
 rm -f /var/lib/apt/lists/*lab-repository*"""
 
 
@@ -36,14 +36,17 @@ class Repository:
         self.publish("1")
         self._run(f"apt-get update -qq && apt-get install -qq --allow-downgrades {PACKAGE}=1")
 
-    def publish(self, version: str, postinst: str = "true", name: str = PACKAGE, fields: str = "") -> None:
+    def publish(self, version: str, postinst: str = "true", name: str = PACKAGE, label: str = "Lab") -> None:
         """A package with a program, and a configuration file that each version changes."""
-        control = f"Package: {name}\nVersion: {version}\nArchitecture: all\nMaintainer: lab\n{fields}Description: lab"
+        control = f"Package: {name}\nVersion: {version}\nArchitecture: all\nMaintainer: lab\nDescription: lab"
         self._run(f"""set -e; cd $(mktemp -d); chmod 755 .; mkdir -p DEBIAN etc usr/bin
             echo {shlex.quote(control)} >DEBIAN/control; echo /etc/{name}.conf >DEBIAN/conffiles
             printf '#!/bin/sh\\n%s\\n' {shlex.quote(postinst)} >DEBIAN/postinst; chmod 755 DEBIAN/postinst
             echo {version} >etc/{name}.conf; cp /usr/bin/sleep usr/bin/{name}
-            dpkg-deb -Znone --build . {FOLDER}/{name}.deb; {_INDEX}""")
+            dpkg-deb -Znone --build . {FOLDER}/{name}.deb; label={label}; {_INDEX}""")
+
+    def withdraw(self, name: str) -> None:
+        self._run(f"rm {FOLDER}/{name}.deb; {_INDEX}")
 
     def repack(self, number: int) -> None:
         """Debian's packages with higher versions: their own scripts restart their daemons."""

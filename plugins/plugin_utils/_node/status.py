@@ -60,3 +60,22 @@ def settings(topology: Mapping[str, Any], host: str, applications: Sequence[Appl
             for one in applications
         },
     }
+
+
+def updates(topology: Mapping[str, Any], host: str, preempt: bool, lists_valid_s: int) -> dict[str, Any]:
+    """A broken package should show on a host that has a stand-in, and is not the preferred master."""
+    nodes = {name: one for name, one in topology["nodes"].items() if one["tiers"]}
+    routers = [one for one in topology["virtual_routers"] if not one["own_hosts"]]
+
+    def rank(name: str) -> tuple[bool, int]:
+        return name in topology["single_points"], max((one["priorities"].get(name, 0) for one in routers), default=0)
+
+    version = family(topology["nodes"][host]["management_address"])
+    return {
+        "window": topology["update_window"],
+        "order": sorted(reversed(nodes), key=rank),
+        "senders": {name: _source(one, version) for name, one in nodes.items()},
+        "preempts": any(preempt if one["preempt"] is None else one["preempt"] for one in routers),
+        "steady_s": max([15, *(one["ejection_content_s"] for one in topology["virtual_services"])]),
+        "lists_valid_s": lists_valid_s,
+    }

@@ -100,20 +100,20 @@ def _without_zone(words: list[str]) -> tuple[list[str], str]:
     named = []
     if found := _ZONE_FIRST.fullmatch(" ".join(words)):
         named, words = [found[1]], found[2].split()
-    elif words[1:] and words[0] in _zones():
+    elif words[1:] and words[0] in zones():
         named = [words.pop(0)]
-    if words[1:] and (words[-1] in _zones() or _LIKE_A_ZONE.fullmatch(words[-1])):
+    if words[1:] and (words[-1] in zones() or _LIKE_A_ZONE.fullmatch(words[-1])):
         # Cron's last field may be mon/two, or -1.
-        named += [words.pop()] if len(words) != 5 or words[-1] in _zones() else []
-    if not all(one in _zones() for one in named):
+        named += [words.pop()] if len(words) != 5 or words[-1] in zones() else []
+    if not all(one in zones() for one in named):
         raise ScheduleError("has an unknown time zone", "Write UTC, or a place: Europe/Berlin.")
     if len(set(named)) > 1:
         raise ScheduleError("has two time zones", "Remove one.")
-    return words, _zones()[named[0]] if named else "UTC"
+    return words, zones()[named[0]] if named else "UTC"
 
 
 @cache
-def _zones() -> dict[str, str]:
+def zones() -> dict[str, str]:
     """Without abbreviations such as CET, which Debian 13 no longer knows."""
     return {name.lower(): name for name in ("UTC", *(one for one in available_timezones() if "/" in one))}
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 
-from . import backup, mail, quarantine, releases, scheduler
+from . import backup, mail, quarantine, releases, scheduler, updates
 from .clusters import Groups, clusters, overlaps, without_web
 from .database import tier as database
 from .declared.inventory import Inventory, Reader
@@ -36,6 +36,7 @@ def build(inventory: Inventory) -> Topology:
         backup.read_contents,
         quarantine.read,
         mail.read,
+        updates.read,
     ]
     declared = reader.declaration(stages)
     if network.network:
@@ -55,6 +56,7 @@ def build(inventory: Inventory) -> Topology:
     mail.derive(topology, declared)
     topology.single_points.update(single_points(declared))
     topology.summary.extend(f"single point of failure: {words}" for words in topology.single_points.values())
+    updates.derive(topology, declared)
     return topology
 
 

@@ -745,6 +745,8 @@ class Topology:
     releases: dict[str, str] = field(default_factory=dict)
     # Where nodes answer ha-web status; 0 for nowhere.
     status_port: int = 0
+    # Internal. Empty where the hosts do not update themselves.
+    update_window: dict[str, Any] = field(default_factory=dict)
     # What the cluster would not survive, a sentence for each host or server.
     single_points: dict[str, str] = field(default_factory=dict)
     # Empty for the only one of an inventory.

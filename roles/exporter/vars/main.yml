@@ -86,6 +86,7 @@ __exporter_role:
     - "{{ __exporter_textfiles }}/ha_web_certificates.prom"
     - "{{ __exporter_textfiles }}/ha_web_acme.prom"
     - "{{ __exporter_textfiles }}/ha_web_htaccess.prom"
+    - "{{ __exporter_textfiles }}/ha_web_update*.prom"
     - "{{ __exporter_requests }}*"
   # Of the packages, which leave them behind.
   directories: ["{{ __exporter_textfiles }}"]

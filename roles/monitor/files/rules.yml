@@ -307,6 +307,31 @@ groups:
         for: 15s
         labels: {severity: critical}
         annotations: *words
+      - alert: HaWebUpdateStopped
+        expr: max without (text, remedy) (ha_web_finding{code="update_stopped"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebSecurityUpdates
+        expr: max without (text, remedy) (ha_web_finding{code="security_updates"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebRebootNeeded
+        expr: max without (text, remedy) (ha_web_finding{code="reboot_needed"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebUpdateSources
+        expr: max without (text, remedy) (ha_web_finding{code="update_sources"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebUpdatesUnknown
+        expr: max without (text, remedy) (ha_web_finding{code="updates_unknown"})
+        for: 15s
+        labels: {severity: warning}
+        annotations: *words
 
   # What the service cannot know: that it is silent itself, and the past.
   - name: ha_web_watched

@@ -28,9 +28,26 @@ __node_steps:
       present: *reports
     - systemd_service: {name: ha-web-report.socket, state: started, enabled: true}
       present: *reports
+    # Also for what is installed later.
+    - file: {path: "{item}", state: directory}
+      each: [/etc/needrestart, /etc/needrestart/conf.d]
+    - template: {src: needrestart.conf.j2, dest: /etc/needrestart/conf.d/ha-web.conf}
+    - template: {src: unattended-upgrades.j2, dest: /etc/apt/apt.conf.d/99ha-web}
+    - template: {src: updates.service.j2, dest: /etc/systemd/system/ha-web-updates.service}
+    - template: {src: updates.timer.j2, dest: /etc/systemd/system/ha-web-updates.timer}
+      restarts: ha-web-updates.timer
+    - systemd_service: {name: ha-web-updates, enabled: true}
+    - systemd_service: {name: ha-web-updates.timer, state: started, enabled: true}
 __node_role:
   name: node
-  owns: [/usr/local/bin/ha-web, /usr/lib/ha-web, /var/lib/ha-web/metrics]
+  owns:
+    - /usr/local/bin/ha-web
+    - /usr/lib/ha-web
+    - /var/lib/ha-web/metrics
+    - /var/lib/ha-web/updates
+# How the names of these packages begin.
+__node_restarting: [keepalived, ipvsadm, nftables, nginx, libnginx-, apache2, libapache2-, php, mariadb-, galera-,
+                    glusterfs-, nfs-, rpcbind]
 
 __node_package: "{{ lookup('lvs.ha_web.role', 'node') }}"
 __node_status: "{{ lookup('lvs.ha_web.role', 'node', status=true) }}"

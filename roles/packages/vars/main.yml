@@ -3,8 +3,6 @@
 ---
 __packages_role: {name: packages}
 __packages_steps:
-  - copy: {src: needrestart.conf, dest: /etc/needrestart/conf.d/ha-web.conf}
-    when: "{{ 'needrestart' in packages_installed | default({}) }}"
   - copy: {src: ha-web-keep.service, dest: /etc/systemd/system/ha-web-keep.service}
     restarts: ha-web-keep
   - systemd_service: {name: ha-web-keep, state: started, enabled: true}

@@ -205,6 +205,12 @@ argument_specs:
             default.
         version_added: 0.6.0
         type: bool
+      ha_web_update_window:
+        description:
+          - When the hosts install Debian's updates and reboot, one at a time, such as V(Sun 03:00-05:00 Europe/Berlin).
+            By default they only report what is pending.
+        version_added: 0.6.0
+        type: raw
       ha_web_status_port:
         description:
           - Port of the management addresses at which the hosts ask each other for C(ha-web status). 8850 by default, or

@@ -99,6 +99,7 @@ class Declaration:
     # Negative where it is not declared.
     status_port: int = -1
     quarantine: bool = True
+    update_window: dict[str, Any] = field(default_factory=dict)
     monitors: list[str] = field(default_factory=list)
     management: dict[str, str] = field(default_factory=dict)
     mail: FailoverMail | None = None

@@ -12,6 +12,7 @@ _USAGE = """usage: ha-web COMMAND [--help]
   status             show the whole cluster, and what to do about its faults
   logs               show or follow this host's logs of an application or a tier
   backup             list, make and prove backups
+  updates            show this host's pending updates, or resume the weekly one
   acme               show and order certificates
   test-mail          send a mail through the relay
   test-alert         try the monitor's mail, webhook and heartbeat

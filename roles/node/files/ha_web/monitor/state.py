@@ -17,6 +17,7 @@ from .findings.causes import causes
 from .findings.model import Situation
 from .floating_address import floating_address
 from .single_points import single_points
+from .updates import updates
 from .view import (
     MOUNT_LIMIT,
     NODE_PERIOD,
@@ -90,6 +91,7 @@ def situation(configuration: Configuration, scrapes: Scrapes, now: float) -> Sit
     answer |= {"tasks": tasks.tasks(schedulers), "workers": tasks.workers(schedulers)}
     answer["backups"] = backups(configuration, scrapes, now)
     answer["floating_address"] = floating_address(configuration, scrapes)
+    answer["updates"] = updates(configuration, scrapes)
     return Situation(configuration, scrapes, found, cluster, replicas, served, answer)
 
 

@@ -14,6 +14,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._application import liv
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace
 from ansible_collections.lvs.ha_web.plugins.module_utils._quarantine import standing
 
+from ..updates import state as updates
 from . import settings
 from .settings import Settings, Task
 from .store import Version
@@ -56,6 +57,9 @@ def hindrance(known: Settings, name: str) -> str:
     """Of an application's tasks and workers; without a name, of the cluster's tasks."""
     if (own := standing()).doubt or "web" in own.tiers:
         return f"{known.host} {own.doubt or 'is in quarantine'}"
+    # Where its update has stopped, a server that is alone does what it can.
+    if (phase := updates.load().phase) and (phase != updates.STOPPED or len(known.hosts) > 1):
+        return f"{known.host} is being updated"
     others = _others()
     for one in [name] if name else known.applications:
         if live.is_paused(known.applications[one]) or one in others["migrating"]:

@@ -9,6 +9,7 @@ from typing import Any
 from ..monitor.findings import findings
 from ..monitor.findings.causes import causes
 from ..monitor.findings.model import Finding, Situation, silent
+from ..monitor.findings.updates import unplanned
 from ..monitor.view import reach
 
 CONTROLLER = "the controller"
@@ -28,6 +29,9 @@ _COMMANDS = {
     "systemctl status ha-web-quarantine": "quarantine_unheard snapshots",
     "df -h": "storage_filling disk_full",
     "journalctl -k -p warning": "read_only",
+    "journalctl -u ha-web-updates": "update_running update_stopped",
+    "ha-web updates": "update_sources updates_unknown",
+    f"{_PLAYBOOK}rolling_update -e tier=all -e update_all=true": "security_updates reboot_needed",
     "timedatectl": "clock_wrong",
     "systemctl start {unit}": "unit_down",
     "systemctl status ha-web-report.socket": "no_report",
@@ -47,7 +51,7 @@ COMMANDS = {code: command for command, codes in _COMMANDS.items() for code in co
 
 
 def faults(situation: Situation) -> list[dict[str, Any]]:
-    found = [_reworded(situation, one) for one in findings(situation)] + _left_behind(situation)
+    found = [_reworded(situation, one) for one in findings(situation)] + unplanned(situation, left_behind(situation))
     distinct = list({(one.code, one.text): one for one in found}.values())
     return [{**one.shown(), **_next(situation, one.finding)} for one in causes(situation, distinct)]
 
@@ -62,7 +66,7 @@ def _reworded(situation: Situation, one: Finding) -> Finding:
     return one
 
 
-def _left_behind(situation: Situation) -> list[Finding]:
+def left_behind(situation: Situation) -> list[Finding]:
     """No alerts, since operators do these on purpose. Who looks at the cluster must know of them."""
     state, found = situation.state, []
     for server in (one for service in state["services"] for one in service["servers"]):

@@ -24,6 +24,8 @@ from ..exporter.units import Units
 from ..settings import Settings, load
 
 _FRESH_S = 8
+# Only root sends from lower ports.
+_ANYBODY = 1024
 _TEXTFILES = {
     "nfs": "storage",
     "exporter": "htaccess",
@@ -110,6 +112,7 @@ def report(settings: Settings) -> Iterator[str]:
     if "nginx" in settings["roles"]:
         yield _textfile("sites", fresh) or _sites()
     yield from (_textfile(name) for role, name in _TEXTFILES.items() if role in settings["roles"])
+    yield _textfile("updates") + _textfile("update_turn")
     yield _read(database.FIGURES) + _read(f"{bricks.RUN}/glusterfs.prom") + _read(QUARANTINE)
     if reason := _read(database.WAITING):
         yield metric("ha_web_database_waiting", "gauge", "Why MariaDB has not started.", [({"reason": reason}, 1)])
@@ -120,6 +123,12 @@ def report(settings: Settings) -> Iterator[str]:
 def main() -> None:
     """The socket refuses strangers too, where the kernel has the means."""
     settings = load()
-    if os.environ.get("REMOTE_ADDR") in (None, *settings["allowed"]):
+    if int(os.environ.get("REMOTE_PORT", _ANYBODY)) < _ANYBODY and "updates" in settings:
+        import socket  # noqa: PLC0415
+
+        from ..updates import orders  # noqa: PLC0415
+
+        orders.accept(settings, socket.socket(fileno=os.dup(1)), os.environ["REMOTE_ADDR"])
+    elif os.environ.get("REMOTE_ADDR") in (None, *settings["allowed"]):
         with suppress(BrokenPipeError, ConnectionResetError), sys.stdout.buffer as output:
             output.write("".join(report(settings)).encode(errors="replace"))

@@ -34,6 +34,7 @@ def screen(summary: Summary, everything: bool = False) -> Iterator[str]:
             f"{name} until {_date(end)}" if end else f"{name} has none" for name, end in summary["certificates"].items()
         ],
         "last backup": [_backups(summary["backups"])],
+        "updates": list(_updates(summary["updates"])),
     }
     yield f"{'seen from':<14}{summary['host']}, {_date(summary['at'])}"
     for title, rows in parts.items():
@@ -99,3 +100,9 @@ def _backups(last: Summary | None) -> str:
         return "none: ha_web_backup is not set"
     backup, proof = (_date(last[kind]) if last[kind] else "none known" for kind in ("backup", "proof"))
     return f"{backup}; last proof of a restore: {proof}"
+
+
+def _updates(hosts: list[Summary]) -> Iterator[str]:
+    if hosts:
+        states = {one["name"]: one["phase"] or f"{one['pending'] or 'none'} pending" for one in hosts}
+        yield f"{max(one['window'] for one in hosts) or 'no window'}; {_by_state(states, '{state} on {names}')}"

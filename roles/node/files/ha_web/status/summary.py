@@ -46,6 +46,7 @@ def summary(settings: Settings, scrapes: Scrapes, now: float) -> dict[str, Any]:
         "backups": {kind: backups.get(kind, {}).get("last") for kind in ("backup", "proof")}
         if settings["backups"]
         else None,
+        "updates": known.state["updates"],
         "faults": faults(known),
     }
 

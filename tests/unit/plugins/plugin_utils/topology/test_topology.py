@@ -325,6 +325,7 @@ def test_short_form_states_everything() -> None:
         "track_processes": [],
         "track_files": [],
         "status_port": 8850,
+        "update_window": {},
         "quarantine": {},
         "releases": {},
         "standby_file": "/var/lib/ha-web/track/director/standby",

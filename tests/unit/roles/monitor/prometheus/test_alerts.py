@@ -19,6 +19,7 @@ from unit.roles.monitor.service import test_monitor_database as database
 from unit.roles.monitor.service import test_monitor_floating_address as floating
 from unit.roles.monitor.service import test_monitor_quarantine as quarantine
 from unit.roles.monitor.service import test_monitor_storage as storage
+from unit.roles.monitor.service import test_monitor_updates as updates
 from unit.roles.monitor.service.cluster import MASTER, NOW, VIP, configuration, seen, well
 from unit.roles.monitor.service.test_monitor_acme import CERTIFICATES
 from unit.roles.monitor.service.test_monitor_sites import VISITS
@@ -116,6 +117,13 @@ ACME_ALERTS = {
     "not loaded": [f"CertificateNotLoaded warning {WEB1}"],
 }
 FLOATING_ALERTS = {"unassigned": ["FloatingAddressAstray critical"], "no API": ["FloatingAddressApi warning"]}
+UPDATE_ALERTS = {
+    "pending": [f"SecurityUpdates warning {WEB1}", f"RebootNeeded warning {WEB1}"],
+    "stopped": [f"UpdateStopped warning {WEB1}"],
+    "next release": [f"UpdateSources warning {WEB1}"],
+    "no mirror": [f"UpdatesUnknown warning {WEB1}"],
+    "rebooting": [],
+}
 QUARANTINE_ALERTS = {
     "sick": [f"Quarantined warning {WEB1}"],
     "snapshot": [f"Snapshot warning {WEB1}"],
@@ -189,6 +197,11 @@ def test_what_fires_for_the_quarantine(tmp_path: Path, name: str) -> None:
     fires(tmp_path, configuration(tmp_path), {**well(), **quarantine.changes(name)}, QUARANTINE_ALERTS[name])
 
 
+@pytest.mark.parametrize("name", UPDATE_ALERTS)
+def test_what_fires_for_updates(tmp_path: Path, name: str) -> None:
+    fires(tmp_path, configuration(tmp_path), {**well(), **updates.FOUND[name][0]}, UPDATE_ALERTS[name])
+
+
 def test_what_fires_for_mail_webhook_and_heartbeat(tmp_path: Path) -> None:
     mail = {"to": ["ops@example.org"], "sender": "", "relay": "mail", "port": 25, "url": ""}
     cluster = configuration(tmp_path, mail=mail, webhook={"url": ""}, heartbeat={"interval": 60, "visits": []})
@@ -225,6 +238,7 @@ def test_each_alert_is_seen_to_fire_and_is_in_the_manual() -> None:
         ACME_ALERTS,
         FLOATING_ALERTS,
         QUARANTINE_ALERTS,
+        UPDATE_ALERTS,
         CHANNEL_ALERTS,
     )
     here = {f"HaWeb{one.split()[0]}" for table in tables for alerts in table.values() for one in alerts}

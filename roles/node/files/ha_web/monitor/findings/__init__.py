@@ -24,6 +24,7 @@ from . import (
     services,
     shares,
     tasks,
+    updates,
 )
 from .model import LEVELS, Finding, Situation
 
@@ -46,9 +47,10 @@ def findings(situation: Situation) -> list[Finding]:
         acme,
         mail_queue,
         alerting,
+        updates,
     )
     found = (one for subject in subjects for one in subject.find(situation))
-    return sorted(found, key=lambda one: LEVELS.index(one.level))
+    return sorted(updates.unplanned(situation, found), key=lambda one: LEVELS.index(one.level))
 
 
 def verdict(situation: Situation, found: Sequence[dict[str, Any]]) -> dict[str, str]:

@@ -45,6 +45,8 @@ _RULES: Mapping[str, Sequence[tuple[Callable[[Iterable[bool]], bool], Sequence[s
     "backup_failed": [(all, ["backup_repository"])],
     "backup_overdue": [(all, ["backup_repository", "backup_failed"])],
     "proof_overdue": [(all, ["backup_repository", "backup_failed"])],
+    "security_updates": [(any, ["update_stopped"])],
+    "reboot_needed": [(any, ["update_stopped"])],
     "certificate_ends": [(all, ["certificate_ends"])],
     "certificate_ended": [(all, ["certificate_ended"])],
     "mail_failing": [(all, ["mail_failing"])],
