@@ -159,7 +159,8 @@
         - name: Delete PHP's sessions
           ansible.builtin.command:
             argv: [setpriv, "--reuid={{ item.user }}", "--regid={{ item.group }}", --clear-groups, sh, -c,
-                   'test ! -d "$0" || find "$0/" -ignore_readdir_race -type f -name "sess_*" -delete', "{{ item.folder }}"]
+                   'test ! -d "$0" || find "$0/" -ignore_readdir_race -type f -name "sess_*" -delete',
+                   "{{ item.folder }}"]
             chdir: /
           loop: "{{ renewal.sessions if __php_config.store != 'shared' or inventory_hostname == ansible_play_hosts[0]
             else [] }}"

@@ -37,7 +37,7 @@ each: |
 once: php artisan migrate --force
 not_undone: Migrations stay. Only the newer release can take them back, by artisan migrate:rollback.
 log_out: find storage/framework/sessions/ -type f -delete
-after_renewal: What it has encrypted cannot be read until you write the former APP_KEY into the setting APP_PREVIOUS_KEYS.
+after_renewal: What it has encrypted cannot be read until the setting APP_PREVIOUS_KEYS has the former APP_KEY.
 # It goes by the minute in which it starts, so it must start within that one, also while the last run goes on.
 tasks:
   - {name: schedule, schedule: "* * * * *", command: php artisan schedule:run, overlap: true, start_within: 45}

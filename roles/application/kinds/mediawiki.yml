@@ -73,7 +73,13 @@ install: |
   php maintenance/rebuildtextindex.php
 once: php maintenance/update.php --quick
 not_undone: An older MediaWiki may not run on the tables of a newer one. Then restore a backup of the database.
-log_out: php maintenance/resetUserTokens.php --nowarn
+log_out: |
+  users=$(mktemp)
+  trap 'rm "$users"' EXIT
+  printf '%s' 'echo implode(PHP_EOL, MediaWiki\MediaWikiServices::getInstance()->getDBLoadBalancer()' \
+    '->getConnection(DB_PRIMARY)->newSelectQueryBuilder()->select("user_name")->from("user")->fetchFieldValues());' |
+    php maintenance/eval.php >"$users"
+  php maintenance/invalidateUserSessions.php --file="$users"
 after_renewal: Revoke its users' bot passwords.
 # No worker: a release would cut the job under way, and it waits for a task.
 tasks:

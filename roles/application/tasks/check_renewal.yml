@@ -8,7 +8,8 @@
   lvs.ha_web.assert:
     that: behind | length == 0
     fail_msg: >-
-      Not all servers have the live release of {{ behind | join(', ') }}. Nothing was changed. Run lvs.ha_web.site first.
+      Not all servers have the live release of {{ behind | join(', ') }}. Nothing was changed. Run lvs.ha_web.site
+      first.
   vars:
     behind: "{{ __application_plans | selectattr('switching') | map(attribute='name') }}"
   when: __application_leads
