@@ -17,6 +17,7 @@ from lab.report import wait_for
 NAME, HOME = "blog.example.test", "/srv/applications/blog"
 CURL = f"curl --silent --max-time 90 --header 'Host: {NAME}'"
 HOLDER = "ha-web-test-connection"
+REPOSITORY = "/srv/ha-web/shared/restic"
 
 
 @pytest.fixture
@@ -56,8 +57,10 @@ def count(cluster):
     return int(cluster.run(cluster.client, f"{CURL} {jar} 'http://{cluster.vip}/count.php?in=session'"))
 
 
-def visitors(cluster):
-    return People(cluster, people.first_upload(cluster, NAME), Habits(NAME, "private", {"uncached": 3, "download": 4}))
+def visitors(cluster, **more):
+    return People(
+        cluster, people.first_upload(cluster, NAME), Habits(NAME, "private", {"uncached": 3, "download": 4, **more})
+    )
 
 
 def test_check_mode_and_refusals_change_nothing(site):
@@ -66,6 +69,11 @@ def test_check_mode_and_refusals_change_nothing(site):
     assert "There is no application 'shop'" in site.refused("renew_secrets", application="shop")
     assert "and host3 cannot, or the limit" in site.refused("renew_secrets", "--limit=host1,host2")
     assert (setting(site.cluster, "DB_PASSWORD"), setting(site.cluster, "AUTH_KEY")) == before
+
+
+def test_server_that_cannot_be_reached_stops_the_run(site, monkeypatch):
+    monkeypatch.setitem(site.groups["web"]["hosts"]["host1"], "ansible_host", "ha-web-visits-absent")
+    assert "and host1 cannot, or the limit" in site.refused("renew_secrets")
 
 
 def test_renewal_fails_no_request_and_makes_all_that_leaked_worthless(site):
@@ -122,3 +130,39 @@ def test_server_with_former_secrets_gets_the_new_ones_and_spreads_none(site):
     assert accepts(cluster, before[0])
     kept = f"cat {HOME}/secret {HOME}/former-secrets.json /etc/ha-web-database/renewals.json | sha256sum"
     assert len({cluster.run(host, kept) for host in cluster.web}) == 1
+
+
+@pytest.fixture
+def further_clients(site):
+    """Sessions in the database, backups and a worker."""
+    tags = "--tags=mariadb,php,scheduler,backup"
+    backups = {"repository": REPOSITORY, "password": "of the lab's repository"}
+    site.variables |= {"php_sessions": {"store": "database"}, "ha_web_backup": backups}
+    site.blog["workers"] = [{"name": "idle", "command": """php -r 'require "wp-load.php"; sleep(3600);'"""}]
+    try:
+        site.run("site", tags)
+        yield
+    finally:
+        del site.variables["php_sessions"], site.variables["ha_web_backup"], site.blog["workers"]
+        site.run("site", tags)
+        site.cluster.run("host1", f"rm -rf {REPOSITORY}")
+
+
+@pytest.mark.usefixtures("further_clients")
+def test_sessions_in_the_database_backups_and_workers_go_on(site):
+    def passwords():
+        files = "/etc/ha-web-php-sessions/pool-www.php /etc/ha-web-backup/settings.json"
+        return set(re.findall(r'"([0-9a-f]{32})"', cluster.run("host2", f"cat {files}")))
+
+    def worker():
+        return cluster.run("host1", "pgrep --full '^php -r require' || true").strip()
+
+    cluster = site.cluster
+    assert count(cluster) + 1 == count(cluster)
+    before, process = passwords(), wait_for("the worker", worker, 60)
+    with visitors(cluster, session=2) as users:
+        site.run("renew_secrets", grace=10)
+    assert users.failed() == []
+    assert (len(before), before & passwords(), count(cluster), count(cluster)) == (3, set(), 1, 2)
+    wait_for("a new worker", lambda: worker() not in ("", process), 60)
+    assert "Made the backup" in cluster.run("host2", "ha-web-backup backup")

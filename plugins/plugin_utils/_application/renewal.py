@@ -101,10 +101,7 @@ class Renewal:
         yield f"If the intruder was root: {', '.join(self._of_root())}. See docs/break-in.md."
 
     def _of_root(self) -> Iterator[str]:
-        role = self._role
         yield "install the hosts anew"
-        if role.topology["overlay"]["network"]:
-            yield "run renew_keys"
         for variable, words in (
             ("ha_web_mail_relay", "change the mail relay's password"),
             ("ha_web_backup", "change the backups' password and login"),
@@ -112,5 +109,5 @@ class Renewal:
             ("acme_environment", "replace the login for DNS"),
             ("monitor_users", "change the passwords of monitor_users"),
         ):
-            if role.defines(variable):
+            if self._role.defines(variable):
                 yield words
