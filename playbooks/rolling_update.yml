@@ -61,12 +61,12 @@
 - name: Find the holders of VIPs
   hosts: "{{ ['ha_web_update'] | select('in', groups) }}"
   gather_facts: false
-  # An update does not begin while one of its hosts is away.
+  # An update of all hosts does not begin while one is away.
   any_errors_fatal: "{{ lookup('lvs.ha_web.argument', 'tier') == 'all' }}"
   tasks:
     - name: Find the holders of VIPs
       ansible.builtin.include_tasks: tasks/vips_held.yml
-      when: "'keepalived' in __update_roles"
+      when: "'keepalived' in __update_roles or lookup('lvs.ha_web.argument', 'tier') == 'all'"
 
     - name: Group the members of the database
       ansible.builtin.group_by:

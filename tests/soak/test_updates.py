@@ -205,5 +205,6 @@ def test_window_is_removed_and_uninstall_leaves_nothing(site):
     assert not any("OnCalendar" in said for said in on_all(site, "systemctl cat ha-web-updates.timer"))
     assert "No finding." in site.run("audit")
     site.run("uninstall", uninstall_confirm=True)
+    site.cluster.run("host3", "test ! -e /etc/needrestart")
     left = "find /etc/apt /etc/needrestart /etc/systemd /var/lib -path '*ha?web*update*' -o -name '*ha-web.conf'"
     assert on_all(site, f"{left} -o -name 99ha-web 2>/dev/null; true") == [""] * 3

@@ -133,6 +133,12 @@ def test_server_returns_as_it_was(tmp_path, before, meanwhile):
     assert read(director.tracks[0]) == before and not (tmp_path / "ha_web_update_turn.prom").read_text()
 
 
+def test_server_at_which_it_has_stopped_stays_drained_until_it_resumes(tmp_path):
+    director = Director(tmp_path)
+    assert director.told("leave") == director.told("stop") == "done" and read(director.tracks[0]) == DRAINED
+    assert director.told("return") == "done" and read(director.tracks[0]) == 0
+
+
 def test_only_server_is_not_drained(tmp_path):
     director = Director(tmp_path, web={"web1": WEB["web1"]})
     assert director.told("leave") == "done" and read(director.tracks[0]) == 0

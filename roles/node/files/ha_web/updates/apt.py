@@ -44,23 +44,26 @@ class Update(NamedTuple):
         return "-security" in self.origins.lower()
 
 
-def _run(*command: str) -> str:
+def _run(*command: str, shown: bool = False) -> str:
     code, output, errors = run(command, **_QUIET)
+    if shown:
+        print(f"{output}{errors}".encode(errors="replace").decode(), flush=True)
     if code:
         raise AptError(reason(f"{output}\n{errors}") or f"{command[0]} has ended with status {code}")
     return output
 
 
-def _change(*command: str) -> None:
+def _change(*arguments: str) -> None:
     """The journal gets what it says."""
-    print(_run(*command), flush=True)
+    _run(*_APT, *_PATIENT, *arguments, shown=True)
 
 
 def reason(said: str) -> str:
     """Return the first error. dpkg's takes two lines, and is more exact than apt's."""
     for pattern in (r"dpkg: error.*(?:\n .*)?", r"E: .*"):
         if found := re.search(f"(?m)^{pattern}", said):
-            return " ".join(re.sub(r"//[^/\s]*@", "//", found[0]).removeprefix("E: ").split()).rstrip(".")[:300]
+            words = re.sub(r"//[^/\s]*@", "//", found[0].encode(errors="replace").decode()).removeprefix("E: ")
+            return " ".join(words.split()).rstrip(".")[:300]
     return ""
 
 
@@ -101,13 +104,17 @@ def download() -> None:
     _run(*_APT, "--download-only", *_UPGRADE)
 
 
+def is_unfinished() -> bool:
+    return bool(run(["dpkg", "--audit"])[1] or os.listdir("/var/lib/dpkg/updates"))
+
+
 def install() -> None:
     """Also after a power loss in the middle of it."""
-    if _run("dpkg", "--audit") or os.listdir("/var/lib/dpkg/updates"):
+    if is_unfinished():
         # Half of a package cannot be configured, and apt unpacks it again.
         run(["dpkg", *_KEEP_OURS, "--configure", "--pending"], **_QUIET)
-        _change(*_APT, *_PATIENT, "--fix-broken", "--no-remove", "install")
-    _change(*_APT, *_PATIENT, *_UPGRADE)
+        _change("--fix-broken", "--no-remove", "install")
+    _change(*_UPGRADE)
     os.sync()
 
 
@@ -115,5 +122,5 @@ def tidy() -> None:
     """Remove downloads, and the kernels that apt would: it keeps the running one and another."""
     unused = re.findall(r"(?m)^Remv (linux-(?:image|headers|modules)-\d\S*)", _run(*_APT, "--simulate", "autoremove"))
     if unused:
-        _change(*_APT, *_PATIENT, "purge", *unused)
+        _change("purge", *unused)
     _run(*_APT, "autoclean")

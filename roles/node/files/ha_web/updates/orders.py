@@ -39,7 +39,8 @@ def give(settings: Settings, order: str) -> Iterator[str]:
             answer = _send(settings, one["address"], order)
         except OSError as error:
             answer = f"{one['name']} does not answer: {error.strerror or error}"
-        yield "" if answer == _DONE else answer or f"{one['name']} takes no orders: run site"
+        # An earlier release sends its report.
+        yield "" if answer == _DONE else answer.partition("# HELP")[0] or f"{one['name']} takes no orders: run site"
 
 
 def _send(settings: Settings, address: str, order: str) -> str:
@@ -80,10 +81,10 @@ def obey(settings: Settings, order: str, host: str) -> str:
         elif order == "leave":
             _drain(settings, host, note.get("numbers", {}))
         elif order == "return":
-            _undrain(settings, host, note.get("numbers", {}))
+            _undrain(settings, host, note)
         else:
             if note:
-                _keep({**note, "until": time.time()} if order == "stop" else {})
+                _keep(_stopped(note) if order == "stop" else {})
             _claim.give_up(_claim.FILE, run)
     except (OSError, _track_files.TrackFileError) as error:
         return f"on {settings['host']}: {error}"
@@ -99,9 +100,18 @@ def _drain(settings: Settings, host: str, noted: dict[str, int]) -> None:
         _track_files.write(path, _track_files.UPDATING)
 
 
-def _undrain(settings: Settings, host: str, noted: dict[str, int]) -> None:
+def _stopped(note: dict[str, Any]) -> dict[str, Any]:
+    """site would put a server back that is only updating, if it passes its health checks."""
+    for path in note["numbers"]:
+        _track_files.write(path, _track_files.DRAINED)
+    return {**note, "until": time.time(), "stopped": True}
+
+
+def _undrain(settings: Settings, host: str, note: dict[str, Any]) -> None:
+    noted = note.get("numbers", {})
     for path in track_files(settings, host):
-        if _track_files.read(path) == _track_files.UPDATING:
+        number = _track_files.read(path)
+        if number == _track_files.UPDATING or (number == _track_files.DRAINED and "stopped" in note and path in noted):
             _track_files.write(path, noted.get(path, 0))
 
 

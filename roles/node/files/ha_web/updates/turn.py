@@ -99,7 +99,7 @@ class Turn:
 
     def resume(self) -> str:
         """After a stop. Return what is still wrong."""
-        if run(["dpkg", "--audit"])[1]:
+        if apt.is_unfinished():
             return "dpkg has unfinished work: run apt-get --fix-broken install"
         if reason := self._wait(lambda: self._unwell(self._cluster()), _OBEYED_S):
             return reason
@@ -162,8 +162,8 @@ class Turn:
         return ""
 
     def _install(self) -> None:
-        # Somebody may have changed the sources while the power was off.
-        if release := apt.other_release(apt.pending() if not run(["dpkg", "--audit"])[1] else ()):
+        # Somebody may have changed the sources since the download.
+        if not apt.is_unfinished() and (release := apt.other_release(apt.pending())):
             raise UnwellError(f"its sources lead to Debian {release}")
         with _to_its_end():
             apt.install()

@@ -12,7 +12,7 @@ from .model import Finding, Situation, some
 _STALE_S = 3 * 86400
 _BY_HAND = "lvs.ha_web.rolling_update -e tier=all -e update_all=true"
 # What is found of a host because it is out of service, and what besides while it restarts.
-_OUT = ("updating", "standby")
+_OUT = ("updating", "drained", "standby")
 _RESTARTING = (
     *(f"{kind}_{word}" for kind in ("director", "web", "host", "monitor") for word in ("down", "unknown")),
     *("keepalived_down", "fault", "stale", "no_report", "unit_down", "exporter_down", "server_down"),
