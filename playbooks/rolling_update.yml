@@ -94,14 +94,14 @@
       loop: "{{ (last + holders + others) | unique | reverse }}"
       changed_when: false
       vars:
-        hosts: "{{ ansible_play_hosts | map('extract', hostvars) }}"
-        members: "{{ hosts | selectattr('__mariadb_plan', 'defined') | map(attribute='__mariadb_plan.order') | first
+        known: "{{ ansible_play_hosts | map('extract', hostvars) }}"
+        members: "{{ known | selectattr('__mariadb_plan', 'defined') | map(attribute='__mariadb_plan.order') | first
           | default([]) }}"
         # A broken package should show on a host that has a stand-in.
         single: "{{ ha_web_topology.single_points | list if lookup('lvs.ha_web.argument', 'tier') == 'all' else [] }}"
         last: "{{ (single + (members[::-1] if lookup('lvs.ha_web.argument', 'tier') == 'database' else members[-1:]))
           | select('in', ansible_play_hosts) }}"
-        holders: "{{ hosts | selectattr('ha_web_vips_held', 'defined') | selectattr('ha_web_vips_held')
+        holders: "{{ known | selectattr('ha_web_vips_held', 'defined') | selectattr('ha_web_vips_held')
           | map(attribute='inventory_hostname') }}"
         others: "{{ ansible_play_hosts if 'keepalived' in __update_roles else ansible_play_hosts[::-1] }}"
 
