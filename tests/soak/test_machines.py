@@ -140,7 +140,8 @@ def assert_whole(machines: Machines, notes: list[str]) -> None:
         wanted = [one for one in units(machines, name) if one["UnitFileState"] == "enabled"]
         assert {"keepalived.service", "ha-web-firewall.service"} <= {one["Id"] for one in wanted}
         down = [one["Id"] for one in wanted if one["ActiveState"] != "active" and one.get("Type") != "oneshot"]
-        assert set(down) <= {"ha-web-vrrp-guard.service"}, name  # it runs only while VRRP settings change
+        # They run only while VRRP settings change, and for a look at updates.
+        assert set(down) <= {"ha-web-vrrp-guard.service", "ha-web-updates.service"}, name
         assert not logged(machines, name, "--boot _PID=1", "ordering cycle"), name
 
 

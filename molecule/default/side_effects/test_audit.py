@@ -33,7 +33,7 @@ ip address | grep -v valid_lft; ip rule; ip route show table all
 sysctl --all --pattern 'net.ipv4.(conf|vs)' 2>/dev/null
 nft --stateless list ruleset
 systemctl list-units --all --plain --no-legend 'ha-web*' nginx.service apache2.service 'php*-fpm.service' \
-  keepalived.service | grep -v -e ha-web-certificates -e ha-web-htaccess | tr --squeeze-repeats ' '
+  keepalived.service | grep -v -e ha-web-certificates -e ha-web-htaccess -e ha-web-updates | tr --squeeze-repeats ' '
 find /etc /usr/local /run/nginx.pid /var/lib/ha-web -printf '%p %T@ %C@ %m %s\n' 2>/dev/null | sort
 """
 
