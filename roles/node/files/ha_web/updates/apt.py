@@ -73,7 +73,7 @@ def updates(simulation: str) -> list[Update]:
 
 def pending() -> list[Update]:
     """Also those that are on hold, or need another package to go."""
-    return updates(_run(*_APT, "--simulate", "--ignore-hold", "dist-upgrade"))
+    return updates(_run(*_APT, "--simulate", "--ignore-hold", "--allow-change-held-packages", "dist-upgrade"))
 
 
 def installable() -> list[Update]:
