@@ -64,7 +64,8 @@ def test_the_archive_works_and_speaks_in_lines(tmp_path: Path) -> None:
     assert install(tmp_path, "From an archive") == ABOVE
     (tmp_path / "inventory").mkdir()
     hosts = re.findall(r"```yaml\n(.*?)```", (REPO / "README.md").read_text(), re.S)[0]
-    (tmp_path / "inventory/hosts.yml").write_text(f"{hosts}    vault_editor_password: a secret\n")
+    vault = "".join(f"    vault_{name}_password: a secret\n" for name in ("editor", "mail"))
+    (tmp_path / "inventory/hosts.yml").write_text(hosts + vault)
     (tmp_path / "wordpress.tar.gz").touch()
     [summary] = re.findall(r"=> (\{.*?^\})", typed(tmp_path, VALIDATE), re.M | re.S)
     assert json.loads(summary)["msg"][0].startswith("web   192.0.2.100:80 ")

@@ -55,10 +55,14 @@ def _submit(mail: settings.Settings, sender: str, to: str) -> str:
     message.set_content("This host can send mail.")
     with smtplib.SMTP(mail["host"], mail["port"], mail["name"], timeout=15) as server:
         server.ehlo()
-        for step in (lambda: server.mail(sender), lambda: server.rcpt(to), lambda: server.data(message.as_string())):
-            code, answer = step()
-            if code >= 300:
-                raise smtplib.SMTPException(f"{code} {answer.decode(errors='replace')}")
+        _accepted(*server.mail(sender))
+        _accepted(*server.rcpt(to))
+        return _accepted(*server.data(message.as_string()))
+
+
+def _accepted(code: int, answer: bytes) -> str:
+    if code >= 300:
+        raise smtplib.SMTPException(f"{code} {answer.decode(errors='replace')}")
     return answer.decode(errors="replace")
 
 
