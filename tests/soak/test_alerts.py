@@ -33,7 +33,7 @@ match from any auth for domain "example.test" action "box"
 END
 systemctl restart opensmtpd
 systemd-run --collect --unit lab-receiver --property StandardOutput=append:{FOLDER}/got \\
-    python3 -c "$program" 8443 {FOLDER}/certificate {FOLDER}/key
+    --property StandardError=journal python3 -c "$program" 8443 {FOLDER}/certificate {FOLDER}/key
 """
 
 
@@ -163,9 +163,12 @@ def test_no_secret_is_in_a_log_or_a_command_line(outside):
 
 def test_units_feed_their_watchdogs(outside):
     show = "systemctl show --value --property {} ha-web-monitor-{}"
-    for channel in ("mail", "webhook", "heartbeat"):
-        started, fed, restarts = (
-            int(outside.cluster.run("host2", show.format(name, channel)))
-            for name in ("ExecMainStartTimestampMonotonic", "WatchdogTimestampMonotonic", "NRestarts")
-        )
-        assert fed - started > 30e6 and not restarts
+
+    def shown(name):
+        return [
+            outside.cluster.run("host2", show.format(name, one)).strip() for one in ("mail", "webhook", "heartbeat")
+        ]
+
+    before = shown("WatchdogTimestampMonotonic")
+    wait_for("all to feed", lambda: not set(before) & set(shown("WatchdogTimestampMonotonic")), 120, every=2)
+    assert shown("NRestarts") == ["0", "0", "0"]
