@@ -10,7 +10,7 @@ import shlex
 from contextlib import contextmanager
 
 import pytest
-from lab.measure.monitor_mail import Mailbox
+from lab.measure.mail_provider import NAME, PASSWORD, USER, Provider
 from lab.report import wait_for
 from lab.settings import IN_NODES
 
@@ -22,16 +22,6 @@ SERVERS = f"""set -e
 mkdir --parents {FOLDER} && cd {FOLDER} && : >got
 openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out certificate -days 2 -subj /CN=lab \\
     -addext subjectAltName=IP:$address
-echo "alerts $(smtpctl encrypt {SECRET})" >logins
-cat >/etc/smtpd.conf <<END
-pki lab cert "{FOLDER}/certificate"
-pki lab key "{FOLDER}/key"
-table logins file:{FOLDER}/logins
-listen on 0.0.0.0 port 587 tls-require pki lab auth <logins>
-action "box" maildir
-match from any auth for domain "example.test" action "box"
-END
-systemctl restart opensmtpd
 systemd-run --collect --unit lab-receiver --property StandardOutput=append:{FOLDER}/got \\
     --property StandardError=journal python3 -c "$program" 8443 {FOLDER}/certificate {FOLDER}/key
 """
@@ -41,13 +31,14 @@ class Outside:
     """What has arrived there."""
 
     def __init__(self, site):
-        self.site, self.cluster, self.mailbox = site, site.cluster, Mailbox(site.cluster)
-        address = self.mailbox.declared["relay"]
+        self.site, self.cluster, self.provider = site, site.cluster, Provider(site.cluster)
+        address = self.provider.address
         program = shlex.quote((IN_NODES / "receiver.py").read_text())
         self.run(f"address={address} program={program}\n{SERVERS}")
         self.certificate = self.run(f"cat {FOLDER}/certificate")
+        login = {"user": USER, "password": PASSWORD, "ca": self.provider.declared["ca"]}
         self.declared = {
-            "monitor_mail": {**self.mailbox.declared, "user": "alerts", "password": SECRET, "ca": self.certificate},
+            "monitor_mail": {"to": "ops@example.test", "relay": NAME, **login},
             "monitor_webhook": f"https://{address}:8443/hook/{SECRET}",
             "monitor_heartbeat": {"url": f"https://{address}:8443/ping/{SECRET}", "interval": INTERVAL},
             "monitor_reminder": "1m",
@@ -102,7 +93,7 @@ def outside(public_site):
         made.cluster.mend()
         public_site.run("site", "--tags=monitor")
         made.everywhere(f"rm --force {TRUSTED} && update-ca-certificates --fresh")
-        made.run("systemctl stop lab-receiver opensmtpd")
+        made.run("systemctl stop lab-receiver mail-provider")
     places = "/etc/systemd/system /etc/ha-web-monitor /run/ha-web* /var/lib/prometheus/node-exporter"
     names = r"-regex '.*/\(ha.web.\(monitor-\)?\|channels/\)\(webhook\|heartbeat\).*' -o -name mail.json"
     assert made.everywhere(f"find {places} {names}") == ["", "", ""]
@@ -122,7 +113,7 @@ def test_certificate_is_checked_and_a_test_alert_arrives(outside):
         since = outside.now()
         print(outside.cluster.run(host, "ha-web test-alert"))
         assert outside.message("test", since)["host"] == host
-        outside.mailbox.wait_for("Test alert")
+    outside.provider.expect("Test alert", count=2)
     wait_for("no finding", lambda: not re.search(FAILING, outside.findings()), 90, every=2)
 
 
@@ -138,7 +129,7 @@ def test_fault_is_told_once_while_the_heartbeat_stops(outside):
     outside.message("resolved", ended)
     titles = [one["title"] for one in outside.got("hook", since) if one["event"] != "reminder"]
     assert len(titles) == len(set(titles)), titles
-    outside.mailbox.wait_for("Resolved: ")
+    wait_for("the mail of the end", lambda: outside.provider.mails("Resolved: "), 120, every=2)
 
 
 def test_heartbeat_messages_and_reminders_go_on_without_the_first_host(outside):
