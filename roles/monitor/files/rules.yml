@@ -146,7 +146,7 @@ groups:
         annotations: *words
       - alert: HaWebMailQueueDown
         expr: max without (text, remedy) (ha_web_finding{code="mail_queue_down"})
-        for: 90s
+        for: 15s
         labels: {severity: warning}
         annotations: *words
       - alert: HaWebOpcacheFull

@@ -20,7 +20,7 @@ from unit.roles.monitor.service import test_monitor_floating_address as floating
 from unit.roles.monitor.service import test_monitor_quarantine as quarantine
 from unit.roles.monitor.service import test_monitor_storage as storage
 from unit.roles.monitor.service import test_monitor_updates as updates
-from unit.roles.monitor.service.cluster import MASTER, NOW, VIP, configuration, seen, well
+from unit.roles.monitor.service.cluster import MASTER, NOW, VIP, WEB, configuration, seen, well
 from unit.roles.monitor.service.test_monitor_acme import CERTIFICATES
 from unit.roles.monitor.service.test_monitor_sites import VISITS
 from unit.roles.monitor.service.test_monitor_state import FOUND
@@ -129,6 +129,7 @@ QUARANTINE_ALERTS = {
     "snapshot": [f"Snapshot warning {WEB1}"],
     "snapshots": ["Snapshots critical"],
 }
+MAIL_ALERTS = {"stopped": ["MailQueueStuck warning", f"MailQueueDown warning {WEB1}"]}
 CHANNEL_ALERTS = {
     "all fail": [
         *(f"{name}Failing warning {node}" for name in ("Mail", "Webhook") for node in (LVS1, LVS2)),
@@ -209,6 +210,11 @@ def test_what_fires_for_mail_webhook_and_heartbeat(tmp_path: Path) -> None:
     fires(tmp_path, cluster, {**well(), ("lvs1", "node"): seen(MASTER.text() + stopped)}, CHANNEL_ALERTS["all fail"])
 
 
+def test_what_fires_for_the_mail_queue(tmp_path: Path) -> None:
+    stopped = f'ha_web_mail_queue_running 0\nha_web_mail_queue_oldest_timestamp_seconds{{reason=""}} {NOW - 600}\n'
+    fires(tmp_path, configuration(tmp_path), {**well(), ("web1", "node"): seen(WEB + stopped)}, MAIL_ALERTS["stopped"])
+
+
 def fires(tmp_path: Path, cluster: Configuration, scrapes: Scrapes, alerts: list[str], after: str = "30s") -> None:
     lines = exposition(cluster, scrapes, NOW).decode().splitlines()
     series = [line.removesuffix(" 1.0") for line in lines if not line.startswith("#")]
@@ -240,6 +246,7 @@ def test_each_alert_is_seen_to_fire_and_is_in_the_manual() -> None:
         QUARANTINE_ALERTS,
         UPDATE_ALERTS,
         CHANNEL_ALERTS,
+        MAIL_ALERTS,
     )
     here = {f"HaWeb{one.split()[0]}" for table in tables for alerts in table.values() for one in alerts}
     assert names == here | set(re.findall(r'alertname="(\w+)"', TESTS.read_text()))
