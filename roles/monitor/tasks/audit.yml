@@ -4,7 +4,7 @@
 - name: Prepare the monitor's configuration
   ansible.builtin.import_tasks: configuration.yml
 
-- name: Read the certificates of the monitor's hosts
+- name: Read the public keys of the monitor's hosts
   ansible.builtin.import_tasks: peers.yml
 
 - name: Hash the monitor's passwords

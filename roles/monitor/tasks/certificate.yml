@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-# It is renewed 30 days before it expires, and when its names change.
+# With a new key, when its names change or its timer has not renewed it.
 - name: Create or renew the monitor's self-signed certificate
   lvs.ha_web.sh:
     cmd: |
@@ -10,6 +10,6 @@
       echo made
       {{ ansible_check_mode | ternary('exit', 'umask 077') }}
       rm -f certificate.pem && openssl req -x509 -config request.conf -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 \
-        -noenc -days 825 -keyout key.pem -out new.pem && mv new.pem certificate.pem
+        -noenc -days {{ __monitor_certificate_days }} -keyout key.pem -out new.pem && mv new.pem certificate.pem
   register: __monitor_certified
   changed_when: __monitor_certified.stdout == 'made'

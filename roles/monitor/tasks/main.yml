@@ -21,7 +21,7 @@
   ansible.builtin.import_tasks: certificate.yml
   when: monitor_certificate | length == 0
 
-- name: Read the certificates of the monitor's hosts
+- name: Read the public keys of the monitor's hosts
   ansible.builtin.import_tasks: peers.yml
 
 - name: Stop Prometheus on a host that no longer serves the page

@@ -2,9 +2,9 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 # Also of hosts outside the run.
-- name: Read the certificates of the monitor's hosts
+- name: Read the public keys of the monitor's hosts
   lvs.ha_web.sh:
-    cmd: cat {{ __monitor_tls }}/certificate.pem
+    cmd: openssl x509 -in {{ __monitor_tls }}/certificate.pem -noout -pubkey
   delegate_to: "{{ item }}"
   loop: "{{ __monitor_hosts
     | reject('in', ha_web_unreachable | default([])) if inventory_hostname == __monitor_first else [] }}"
@@ -14,7 +14,7 @@
   # Without it one host that cannot be reached ends the play for all.
   ignore_errors: true
 
-- name: Read the stored certificates of hosts that are off
+- name: Read the stored keys of hosts that are off
   lvs.ha_web.sh:
     cmd: cat {{ __monitor_peers }}/{{ item | quote }}.pem
   loop: "{{ __monitor_hosts | difference(__monitor_read | map(attribute='item')) }}"

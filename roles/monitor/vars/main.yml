@@ -16,7 +16,7 @@ __monitor_steps:
     - template: {src: request.conf.j2, dest: "{{ __monitor_tls }}/request.conf"}
       present: "{{ monitor_certificate | length == 0 }}"
   run:
-    # The certificates of the monitor's hosts stay while one is off.
+    # The keys of the monitor's hosts stay while one is off.
     - file: {path: "{{ __monitor_peers }}", state: directory}
       purge: "*"
     - copy: {content: "{item[pem]}\n", dest: "{{ __monitor_peers }}/{item[host]}.pem"}
@@ -84,6 +84,12 @@ __monitor_steps:
       read_by: ha-web-monitor-front
     - template: {src: ha-web-monitor-front.service.j2, dest: /etc/systemd/system/ha-web-monitor-front.service}
       restarts: ha-web-monitor-front
+
+    - template: {src: "{item}.j2", dest: "/etc/systemd/system/{item}"}
+      each: [ha-web-monitor-certificate.service, ha-web-monitor-certificate.timer]
+      present: &self_signed "{{ monitor_certificate | length == 0 }}"
+    - systemd_service: {name: ha-web-monitor-certificate.timer, state: started, enabled: true}
+      present: *self_signed
 
     # The history.
     - copy: {src: rules.yml, dest: "{{ __monitor_rules }}", validate: promtool check rules %s}
@@ -162,8 +168,10 @@ __monitor_stored_or_new:
   password: "{{ '' if __monitor_stored_hash
     else lookup('ansible.builtin.password', '/dev/null', chars=['digits', 'ascii_letters'], length=24) }}"
 
-# Only the first certificate of a file is the host's own. Its issuers would make other hosts trusted as well.
-__monitor_pem: (?s)-----BEGIN CERTIFICATE-----.+?-----END CERTIFICATE-----
+# Safari refuses more.
+__monitor_certificate_days: 825
+# What 0.5.0 has stored of a host that is off is its certificate.
+__monitor_pem: (?s)-----BEGIN (?:PUBLIC KEY|CERTIFICATE)-----.+?-----END [A-Z ]+-----
 __monitor_read: "{{ hostvars[__monitor_first]['__monitor_certificates'].results | selectattr('stdout', 'defined')
   | selectattr('stdout') }}"
 __monitor_known: "{{ (__monitor_read + __monitor_stored_certificates.results | default([])) | sort(attribute='item') }}"

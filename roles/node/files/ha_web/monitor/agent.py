@@ -1,15 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""What this host asks of other hosts of the role, and they of it: over TLS, to pinned certificates, signed."""
+"""What this host asks of other hosts of the role, and they of it: over TLS, to pinned keys, signed."""
 
 from __future__ import annotations
 
 import json
-import ssl
 import threading
+from pathlib import Path
 from typing import Any
 
-from . import orders, timeline
+from . import orders, pins, timeline
 from .configuration import Configuration, Node
 from .orders import MalformedError, Order, RefusalError
 from .security import signed
@@ -109,7 +109,7 @@ def _ask(
         method=method,
         headers=headers,
         body=body,
-        context=_context(configuration),
+        pinned=_pinned(configuration),
         seconds=seconds,
     )
     try:
@@ -123,15 +123,11 @@ def _ask(
     return data
 
 
-def _context(configuration: Configuration) -> ssl.SSLContext:
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.check_hostname = False  # exactly these certificates are trusted, whatever they are called
-    context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
+def _pinned(configuration: Configuration) -> set[bytes]:
     try:
-        context.load_verify_locations(configuration.peers_file)
-    except (OSError, ssl.SSLError) as error:
+        return pins.read(Path(configuration.peers_file).read_text(encoding="ascii"))
+    except (OSError, ValueError) as error:
         raise TransportError(f"{configuration.peers_file}: {error}. Run site.yml again.") from None
-    return context
 
 
 def _text(value: Any) -> str:

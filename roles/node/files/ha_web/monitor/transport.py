@@ -9,9 +9,12 @@ import re
 import socket
 import ssl
 import time
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
+from contextlib import suppress
 from http.client import HTTPException, parse_headers
 from typing import NamedTuple
+
+from .pins import public_key
 
 LIMIT = 4 << 20  # bytes of an answer, its head included
 _HEAD = 64 << 10
@@ -41,12 +44,13 @@ def request(
     method: str = "GET",
     headers: Mapping[str, str] | None = None,
     body: bytes = b"",
-    context: ssl.SSLContext | None = None,
+    pinned: Collection[bytes] | None = None,
     seconds: float = 1.0,
 ) -> Answer:
     """Ask another host, in HTTP 1.0: its answer ends with the connection, and is in one piece.
 
     Args:
+        pinned: for TLS, the public keys that are trusted.
         seconds: for all of it, from the connection to the last byte.
 
     Raises:
@@ -60,7 +64,7 @@ def request(
     try:
         with socket.create_connection((address, port), timeout=seconds) as plain:
             plain.settimeout(_left(deadline))
-            with context.wrap_socket(plain) if context else plain as connection:
+            with plain if pinned is None else _secured(plain, pinned, host) as connection:
                 connection.settimeout(_left(deadline))
                 connection.sendall("\r\n".join([*lines, "", ""]).encode("latin-1") + body)
                 return _whole(_received(connection, deadline))
@@ -74,6 +78,18 @@ def request(
         raise TransportError(f"{host}: {error.strerror or error}") from None
     except (HTTPException, ValueError) as error:
         raise TransportError(f"{host} gives no proper answer ({error})", refused=True) from None
+
+
+def _secured(plain: socket.socket, pinned: Collection[bytes], host: str) -> ssl.SSLSocket:
+    """The handshake proves that the other side has the key of its certificate. Names and dates do not count."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    connection = context.wrap_socket(plain)
+    with suppress(ValueError):
+        if public_key(connection.getpeercert(binary_form=True) or b"") in pinned:
+            return connection
+    connection.close()
+    raise TransportError(f"{host}: no trusted TLS connection (its key is unknown). Run site.yml.", refused=True)
 
 
 def _left(deadline: float) -> float:

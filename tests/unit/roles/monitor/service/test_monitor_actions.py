@@ -8,6 +8,7 @@ import hashlib
 import hmac
 import json
 import os
+import subprocess
 import threading
 import time
 from collections.abc import Callable
@@ -254,7 +255,14 @@ def test_an_agent_with_a_certificate_that_is_not_pinned(cluster: Cluster, tmp_pa
     (tmp_path / "peers.pem").write_text(Path(certificate(tmp_path, "other")).read_text())
     refused = cluster.act("drain", "web1")
     assert refused.status_code == 409
-    assert "no trusted TLS connection (CERTIFICATE_VERIFY_FAILED)" in refused.get_json()["error"]
+    assert "no trusted TLS connection (its key is unknown)" in refused.get_json()["error"]
+
+
+@pytest.mark.parametrize("form", ["x509 -noout -pubkey -in", "req -x509 -subj /CN=before -days 1 -key"])
+def test_an_agent_is_known_by_its_key_whatever_its_certificate(cluster: Cluster, tmp_path: Path, form: str) -> None:
+    pinned = [subprocess.check_output(["openssl", *form.split(), tmp_path / f"{one}.pem"]) for one in cluster.hosts]
+    (tmp_path / "peers.pem").write_bytes(b"".join(pinned))
+    assert cluster.act("drain", "web1").status_code == 200
 
 
 def test_configurations_and_events_of_all(cluster: Cluster) -> None:
