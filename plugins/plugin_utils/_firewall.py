@@ -42,6 +42,7 @@ class Settings:
     ssh: list[Opening]
     allow: list[Opening]
     raw: list[str]
+    monitor_from: list[str]
 
 
 def configure(role: Role, connection: str = "", former: str = "") -> dict[str, Any]:
@@ -50,11 +51,19 @@ def configure(role: Role, connection: str = "", former: str = "") -> dict[str, A
         return {"errors": ""}
     settings, problems = read(role)
     openings = [Opening(**one) for one in role.node.get("openings", ())] + status.openings(role.topology, role.host)
+    if settings.monitor_from:
+        openings = list(_page_only_for([*settings.monitor_from, *role.topology["monitor"]["addresses"]], openings))
     return {
         "errors": _errors(settings, problems, role.node.get("unstated", ()), connection),
         "ruleset": ruleset(openings, settings, recorded(former)),
         "declared": ruleset(openings, settings, ()),
     }
+
+
+def _page_only_for(sources: Sequence[str], openings: Iterable[Opening]) -> Iterator[Opening]:
+    networks = _networks(Problems(), "", "", list(sources))
+    for one in openings:
+        yield from _by_family(replace(one, sources=networks)) if one.purpose == "page" else [one]
 
 
 def firewall_errors(values: Mapping[str, Any], unstated: Sequence[str] = (), connection: str = "") -> str:
@@ -85,8 +94,9 @@ def read(values: Mapping[str, Any]) -> tuple[Settings, list[Problem]]:
     item = "firewall_ssh_from"
     ssh_from = _networks(problems, item, "", values.get("ssh_from"))
     ssh = Opening("ssh", ["ssh"], "", "tcp", ssh_ports, ssh_from, [])
-    settings = Settings(list(_by_family(ssh)), _allow(problems, values.get("allow")), _raw(problems, values.get("raw")))
-    return settings, problems.found
+    allow, raw = _allow(problems, values.get("allow")), _raw(problems, values.get("raw"))
+    monitor_from = _networks(problems, "firewall_monitor_from", "", values.get("monitor_from", []))
+    return Settings(list(_by_family(ssh)), allow, raw, monitor_from), problems.found
 
 
 def _uncovered(missing: Iterable[str], settings: Settings) -> Iterator[Problem]:

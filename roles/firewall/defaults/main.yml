@@ -3,5 +3,6 @@
 ---
 firewall_ssh_ports: ["{{ ansible_port | default(22) }}"]
 firewall_ssh_from: []
+firewall_monitor_from: []
 firewall_allow: []
 firewall_raw: []

@@ -27,6 +27,13 @@ argument_specs:
         type: list
         elements: str
         default: []
+      firewall_monitor_from:
+        description:
+          - Addresses and networks that may reach the monitor's page, beside its own hosts. An empty list allows all.
+        type: list
+        elements: str
+        default: []
+        version_added: 0.6.0
       firewall_allow:
         description:
           - What else to accept, a list of mappings with C(protocol), C(ports), C(from), C(to), C(interface) and
