@@ -7,7 +7,7 @@
   gather_facts: false
   tasks:
     # It describes all tiers, so a run with the tag of any role may outdate it.
-    - name: Configure ha-web status
+    - name: Configure ha-web status, time and logs
       ansible.builtin.import_role:
         name: lvs.ha_web.node
         tasks_from: status

@@ -143,7 +143,6 @@ clock:
   sample: {offset: 0.004, error: 0.021}
 """
 
-import ctypes
 import glob
 import json
 import os
@@ -157,6 +156,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import is_read_only
+from ansible_collections.lvs.ha_web.plugins.module_utils._clock import is_synchronised
 from ansible_collections.lvs.ha_web.plugins.module_utils._found.model import sysctl_path
 
 _PROPERTIES = (
@@ -173,8 +173,6 @@ _PROPERTIES = (
 _CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----", re.DOTALL)
 _NAMED = re.compile(r"^\s*ssl_certificate\s+\"?([^\s;\"]+)\"?\s*;", re.MULTILINE)
 _PATIENCE = 30
-# The kernel's largest error, which it reports where nobody has told it the time for long.
-_UNSYNCHRONISED = 16_000_000
 
 
 def _text(path: str) -> str:
@@ -303,19 +301,6 @@ def _rooms() -> dict[str, Any]:
     return {**_room(first), "others": {path: _room(path) for path in others}}
 
 
-def _synchronised() -> bool | None:
-    """Ask the kernel as timedatectl does, which would start a service for it."""
-    answer = ctypes.create_string_buffer(1024)
-    try:
-        if ctypes.CDLL(None).adjtimex(answer) < 0:
-            return None
-    except (AttributeError, OSError):
-        return None
-    # struct timex: modes, offset, freq, maxerror in microseconds.
-    size = ctypes.sizeof(ctypes.c_long)
-    return ctypes.c_long.from_buffer(answer, 3 * size).value < _UNSYNCHRONISED
-
-
 def main() -> None:
     lists = {
         **{name: {"type": "list", "elements": "path", "default": []} for name in ("files", "values", "certificates")},
@@ -336,7 +321,7 @@ def main() -> None:
         mounts=list(_mounts()),
         room=_rooms(),
         kernel=platform.release(),
-        ntp_synchronised=_synchronised(),
+        ntp_synchronised=is_synchronised(),
     )
 
 

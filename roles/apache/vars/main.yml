@@ -3,7 +3,7 @@
 ---
 __apache_steps:
   # ssl-cert generates a certificate for the host.
-  - apt: {name: [apache2, ssl-cert]}
+  - apt: {name: [apache2, logrotate, ssl-cert]}
   # Its workers have this group, which no PHP has. They keep www-data as a further one.
   - group: {name: ha-web-httpd, gid: 60999}
   - user: {name: www-data, groups: www-data, append: true, shell: null, home: null}

@@ -3,7 +3,7 @@
 ---
 # prepare.yml sets __nginx_config. Uninstall does without it, and so needs neither certificates nor a topology.
 __nginx_steps:
-  - apt: {name: [nginx]}
+  - apt: {name: [nginx, logrotate]}
   # Its workers hold the keys of TLS, so they are not PHP's user. By its groups they read what they serve.
   - group: {name: ha-web-httpd, gid: 60999}
   - user: {name: ha-web-nginx, group: www-data, groups: ha-web-httpd, append: true}

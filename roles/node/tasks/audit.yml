@@ -3,7 +3,7 @@
 ---
 - name: Audit the command ha-web
   lvs.ha_web.ensure:
-    steps: "{{ __node_steps.package + (__node_steps.status if __node_in_cluster | default(false) else []) }}"
+    steps: "{{ __node_steps.values() | flatten if __node_in_cluster | default(false) else __node_steps.package }}"
     audit: {}
   register: __node_audit
   no_log: true

@@ -38,6 +38,15 @@ __node_steps:
       restarts: ha-web-updates.timer
     - systemd_service: {name: ha-web-updates, enabled: true}
     - systemd_service: {name: ha-web-updates.timer, state: started, enabled: true}
+  # A time service that the host has is left alone. Two cannot be installed together.
+  host:
+    - apt: {name: [logrotate]}
+    - systemd_service: {name: logrotate.timer, state: started, enabled: true}
+      when: "{{ __packages_may_rotate | default(false) }}"
+    - apt: {name: [systemd-timesyncd]}
+      when: &keeps_time "{{ __packages_lack_time_service | default(false) }}"
+    - systemd_service: {name: systemd-timesyncd, state: started, enabled: true}
+      when: *keeps_time
 __node_role:
   name: node
   owns:

@@ -9,6 +9,10 @@
   lvs.ha_web.sh:
     cmd: |
       dpkg-query --show --showformat='${db:Status-Abbrev}${Package}\n' || exit
+      systemd-detect-virt --quiet --container ||
+        dpkg-query --show --showformat='${db:Status-Abbrev}${Provides}\n' | grep -q '^.i .*time-daemon' ||
+        echo 'no time service'
+      test "$(readlink /etc/systemd/system/logrotate.timer)" = /dev/null || echo 'logrotate is not masked'
       cd /var/lib/apt/lists && set -- *_Packages* && test -e "$1" &&
         test "$(find . -maxdepth 0 -newermt '-{{ packages_cache_valid_time }} seconds')" || exit 3
   register: __packages_query
@@ -26,3 +30,5 @@
 - name: Set the fact packages_installed
   ansible.builtin.set_fact:
     packages_installed: "{{ dict(__packages_query.stdout | regex_findall('(?m)^.i (.+)$') | product([true])) }}"
+    __packages_lack_time_service: "{{ 'no time service' in __packages_query.stdout_lines }}"
+    __packages_may_rotate: "{{ 'logrotate is not masked' in __packages_query.stdout_lines }}"

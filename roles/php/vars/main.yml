@@ -3,7 +3,7 @@
 ---
 __php_steps:
   install:
-    - apt: {name: "{{ __php_config.packages }}"}
+    - apt: {name: "{{ __php_config.packages + ['logrotate'] }}"}
     # Existing users and groups are left as they are.
     - group: {name: "{item[group]}", gid: "{item[gid]}", force: false}
       each: "{{ __php_config.identities | rejectattr('user', 'eq', __php_web_user) }}"

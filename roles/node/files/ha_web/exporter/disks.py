@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Writes a textfile about a node's read-only folders and units: ha-web disks TEXTFILE [UNIT_PATTERN...].
+"""Writes a textfile about a node's read-only folders, clock and units: ha-web disks TEXTFILE [UNIT_PATTERN...].
 
 The node exporter goes by how a file system is mounted, which does not show that ext4 has stopped after an error.
 """
@@ -13,6 +13,7 @@ from typing import NoReturn
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import is_read_only, replace
 from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import metric
 
+from . import clock
 from .units import Units
 
 EVERY_S = 15.0
@@ -29,5 +30,5 @@ def main(textfile: str, *patterns: str) -> NoReturn:
     """Look again and again."""
     units = Units(patterns)
     while True:
-        replace(textfile, read_only() + units.metrics(time.monotonic()), durable=False)
+        replace(textfile, read_only() + clock.text() + units.metrics(time.monotonic()), durable=False)
         time.sleep(RETRY_S if units.inactive_since else EVERY_S)

@@ -18,7 +18,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs import layou
 from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import TEXTFILES, UNEXPORTED, gauge, metric, publish
 from ansible_collections.lvs.ha_web.plugins.module_utils._quarantine import FIGURES as QUARANTINE
 
-from ..exporter import disks, notify
+from ..exporter import clock, disks, notify
 from ..exporter.states import PARTS, Known, RouterLine
 from ..exporter.units import Units
 from ..settings import Settings, load
@@ -100,7 +100,7 @@ def _certificates() -> str:
 
 def report(settings: Settings) -> Iterator[str]:
     yield Units(settings["units"]).metrics(0, grace_s=0)
-    yield disks.read_only()
+    yield disks.read_only() + clock.text()
     yield from _file_systems()
     yield _certificates()
     vips = [vip for vip, hosts in settings["vips"].items() if settings["host"] in hosts]

@@ -141,6 +141,7 @@ FOUND: dict[str, tuple[Changes, list[str]]] = {
     "apache does not answer": ({("web1", "apache"): seen(APACHE.replace("_up 1", "_up 0"))}, ["w exporter_down"]),
     "disk full": (web1(disk("/", 1.9), disk("/var", 2.1)), ["w disk_full"]),
     "/var/log full": (web1(disk("/"), disk("/var/log", 0)), ["w disk_full"]),
+    "no time service": (web1("ha_web_clock_unsynchronised 1\n"), ["w clock_wrong"]),
     "read-only": (web1(disk("/"), disk("/var"), 'ha_web_read_only{path="/var/log"} 1\n'), ["c read_only"]),
     "read-only on purpose": (web1(disk("/"), disk("/usr", 0, 1), disk("/var/l", 0, 1)), []),
     "certificate lasts": (web1(certificate(14.1)), []),

@@ -110,15 +110,18 @@ def _machines(situation: Situation) -> Iterator[Finding]:
         yield from _disks(name, latest(seen))
         yield from _certificates(name, latest(seen), situation.state["at"])
     for name, seconds in clock_errors(nodes, situation.state["at"]).items():
-        if abs(seconds) > _CLOCK:
-            yield Finding(
-                "warning",
-                "clock_wrong",
-                f"The clock of {name} is {abs(seconds):.0f} s {'ahead of' if seconds > 0 else 'behind'} the others.",
-                f"Look at the time service on {name}: timedatectl.",
-                [name],
-                [{"node": name}],
-            )
+        yield from _clock(name, latest(nodes[name]), seconds)
+
+
+def _clock(node: str, figures: Figures, ahead: float) -> Iterator[Finding]:
+    if abs(ahead) > _CLOCK:
+        text = f"The clock of {node} is {abs(ahead):.0f} s {'ahead of' if ahead > 0 else 'behind'} the others."
+    elif figures.one("ha_web_clock_unsynchronised"):
+        text = f"The clock of {node} is not synchronised."
+    else:
+        return
+    remedy = f"Look at the time service on {node}: timedatectl."
+    yield Finding("warning", "clock_wrong", text, remedy, [node], [{"node": node}])
 
 
 def _disks(node: str, figures: Figures) -> Iterator[Finding]:
