@@ -15,7 +15,8 @@ security_fixes:
     Apache, past its settings in nginx.
 bugfixes:
   - >-
-    monitor role - a host renews its self-signed certificate without a run of ``site``. The hosts now know each other by their
-    public keys.
+    monitor role - a host renews its self-signed certificate without a run of ``site``. The hosts now know
+    each other by their public keys.
   - >-
-    All hosts get ``logrotate``, whose timer no longer waits for a reboot. Logs grew without end on minimal installations.
+    All hosts get ``logrotate``, whose timer no longer waits for a reboot. Logs grew without end on minimal
+    installations.

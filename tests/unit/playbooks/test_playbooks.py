@@ -100,7 +100,7 @@ LEAVING = """
   tasks:
     - ansible.builtin.assert:
         that:
-          - (__nginx_role | lvs.ha_web.footprint(__nginx_steps)).packages == ['nginx']
+          - (__nginx_role | lvs.ha_web.footprint(__nginx_steps)).packages | sort == ['logrotate', 'nginx']
           - (__realserver_role | lvs.ha_web.footprint(__realserver_steps)).owns | length > 0
       tags: leaving
 """

@@ -41,6 +41,11 @@ def test_nothing_is_wrong(wishes: dict[str, Any]) -> None:
     ("wishes", "problem", "remedy"),
     [
         ({"ssh_ports": []}, "firewall_ssh_ports: no ports.", "Write the ports that sshd listens on: [22]."),
+        (
+            {"monitor_from": ["office"]},
+            'firewall_monitor_from: "office" is neither an address nor a network.',
+            "Write 192.0.2.1, or 192.0.2.0/24 without host bits; names are not looked up.",
+        ),
         ({"ssh_ports": 22}, "firewall_ssh_ports: 22 is not a list of ports.", "Write [443] or [443, 8000-8010]."),
         (
             {"ssh_ports": [0]},

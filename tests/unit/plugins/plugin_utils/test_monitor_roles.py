@@ -93,7 +93,9 @@ def test_peers_see_no_key_and_trust_no_authority() -> None:
     own = certificate("monitor.example.org")
     key, shown = _monitor.configure(role("monitor", monitor_certificate=own, monitor_key=KEY_TEXT), KEPT)["tls_files"]
     assert "PRIVATE KEY" in key["content"] and shown == {"file": "certificate.pem", "content": own}
+    public = "-----BEGIN PUBLIC KEY-----\nMFkw\n-----END PUBLIC KEY-----"
     results = [printed(own + certificate("authority.example.org")), {"item": "off"}, printed("", "empty")]
+    results.append(printed(f"{public}\n", "lvs2"))
     hostvars = {"lvs1": {"__monitor_certificates": {"results": results}}}
     trusted = role("monitor", hostvars=hostvars, __monitor_first="lvs1").variable("__monitor_trusted")
-    assert trusted == [{"host": "lvs1", "pem": own.strip()}]
+    assert trusted == [{"host": "lvs1", "pem": own.strip()}, {"host": "lvs2", "pem": public}]
