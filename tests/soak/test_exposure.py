@@ -17,7 +17,10 @@ from lab.report import wait_for
 from lab.settings import IN_NODES
 
 TLS = "/etc/ha-web-monitor/tls"
-LOGS_IN_USE = "find /proc/[0-9]*/fd -lname '/var/log/*' -printf '%l\\n' 2>/dev/null | grep -v journal | sort -u"
+# ha-web-sites follows the former log of requests too, until the next rotation.
+LOGS_IN_USE = (
+    "find /proc/[0-9]*/fd -lname '/var/log/*' -printf '%l\\n' 2>/dev/null | grep -v -e journal -e requests.log.1"
+)
 
 
 @pytest.fixture
