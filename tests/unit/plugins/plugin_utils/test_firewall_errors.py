@@ -5,10 +5,13 @@
 from __future__ import annotations
 
 import ipaddress
+from dataclasses import replace
 from typing import Any
 
 import pytest
+from ansible_collections.lvs.ha_web.plugins.plugin_utils import _firewall
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._firewall import firewall_errors, firewall_ruleset
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.model import Opening
 from hypothesis import given
 from hypothesis import strategies as st
 from unit.support.firewall_nft import NOTHING
@@ -218,3 +221,10 @@ def test_networks_say_the_same_and_never_overlap(sources: list[str]) -> None:
     for network in map(ipaddress.ip_network, networks):
         holders = [one for one in found if one.version == network.version and network.subnet_of(one)]  # type: ignore[arg-type]
         assert len(holders) == 1
+
+
+def test_page_of_the_monitor_is_closed_in_a_family_that_nobody_named() -> None:
+    page = [Opening("page", [], f"ipv{n}", "tcp", ["9443"], [], [to]) for n, to in ((4, "192.0.2.1"), (6, "fd00::1"))]
+    other = Opening("service", [], "ipv4", "tcp", ["80"], [], ["192.0.2.1"])
+    left = list(_firewall._page_only_for(["192.0.2.0/24", "192.0.2.11"], [*page, other]))
+    assert left == [replace(page[0], sources=["192.0.2.0/24"]), other]
