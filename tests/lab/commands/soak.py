@@ -20,7 +20,7 @@ PYTEST = (sys.executable, "-m", "pytest", "-rP")
 GROUPS = {
     "operations": ("on_call", "disks", "replacements"),
     "inventories": ("samples", "ports", "changes"),
-    "public": ("mail", "alerts", "secrets", "site_tasks", "exposure"),
+    "public": ("alerts", "exposure", "site_tasks", "mail", "secrets"),
 }
 _FAILOVERS = "make bench-faults && molecule side-effect -s faults && molecule destroy -s faults"
 
