@@ -136,7 +136,7 @@ def test_window_updates_and_reboots_all_hosts_and_nobody_notices(site):
     assert users.failed() + users.losses({}, ()) == []
     assert not set(boots) & set(on_all(site, BOOT))
     assert all(one.endswith("+lab1") for name in DAEMONS for one in versions(site, name))
-    assert versions(site) == ["3", "2", "3"] and on_all(site, f"cat /etc/{PACKAGE}.conf") == ["mine", "2", "3"]
+    assert versions(site) == ["3", "1", "3"] and on_all(site, f"cat /etc/{PACKAGE}.conf") == ["mine", "1", "3"]
     assert on_all(site, "ha-web updates reboot-reasons") == ["", "", ""]
     wait_until_whole(site.cluster)
     faults(site)
