@@ -177,6 +177,7 @@ def test_next_release_is_passed_over_a_lock_waited_for_and_a_failing_script_stop
     repository(site, "host3").publish("13.1", name="base-files", label="Debian")
     repository(site, "host2").publish("6", "exit 1")
     lock = "import fcntl, time; fcntl.lockf(lock := open('/var/lib/dpkg/lock-frontend', 'w'), 2); time.sleep(900)"
+    run("apt-get update -qq")
     run(f'systemd-run --unit=lab-lock python3 -c "{lock}"; echo {NO_MIRROR} >>{SOURCES}')
     open_window(site)
     wait_for_state(site, "host2", phase="", problem="Could not get lock")
