@@ -30,7 +30,7 @@ BREAK_PHP = """echo disable_functions=mysqli_init | tee $(ls -d /etc/php/*/fpm/c
 systemctl restart 'php*-fpm.service'"""
 MEND_PHP = "rm -f /etc/php/*/fpm/conf.d/99-lab.ini; systemctl restart 'php*-fpm.service'"
 EXPECTED = re.compile("Security updates are pending|A reboot is needed")
-NO_MIRROR = "deb http://127.0.0.1:9/debian trixie main"
+NO_MIRROR = "deb [trusted=yes] copy:/srv/lab-nowhere ./"
 HANG_ONCE = "test -e /var/tmp/hung || { touch /var/tmp/hung; sync; sleep 600; }"
 
 
@@ -178,19 +178,19 @@ def test_next_release_is_passed_over_a_lock_waited_for_and_a_failing_script_stop
     repository(site, "host2").publish("6", "exit 1")
     lock = "import fcntl, time; fcntl.lockf(lock := open('/var/lib/dpkg/lock-frontend', 'w'), 2); time.sleep(900)"
     run("apt-get update -qq")
-    run(f'systemd-run --unit=lab-lock python3 -c "{lock}"; echo {NO_MIRROR} >>{SOURCES}')
+    run(f'systemd-run --unit=lab-lock python3 -c "{lock}"; echo "{NO_MIRROR}" >>{SOURCES}')
     open_window(site)
     wait_for_state(site, "host2", phase="", problem="Could not get lock")
     run("systemctl stop lab-lock")
     state = wait_for_state(site, "host2", phase="stopped", problem="post-installation script")
-    assert "Failed to fetch http://127.0.0.1:9" in state["refresh_error"]
+    assert "lab-nowhere" in state["refresh_error"]
     assert "sources of host3 lead to Debian 13" in faults(site, "update_sources", "update_stopped")
     assert versions(site, "base-files") == before
     assert "unfinished work" in run("! ha-web updates resume 2>&1")
 
 
 def test_rolling_update_upgrades_reboots_and_ends_the_stop(site):
-    site.cluster.run("host2", f"sed -i /127.0.0.1/d {SOURCES}")
+    site.cluster.run("host2", f"sed -i /lab-nowhere/d {SOURCES}")
     repository(site, "host2").publish("7", "touch /run/reboot-required")
     repository(site, "host3").withdraw("base-files")
     site.cluster.run("host3", "ha-web updates")
