@@ -258,7 +258,7 @@ argument_specs:
         description:
           - The mail server for pages, tasks, workers and alerts, a mapping with C(host), C(user), C(password) and
             C(sender). C(docs/mail.md) shows every key.
-          - C(HOST) or C(HOST:PORT) is a server of your own network, which gets the mail without TLS and without a queue.
+          - C(HOST) or C(HOST:PORT) is a server of your own network, which gets the mail without TLS or a queue.
         version_added: 0.4.0
         type: raw
       ha_web_own_variables:
