@@ -77,7 +77,7 @@ class Outside:
 @contextmanager
 def without_php(outside):
     try:
-        outside.everywhere("systemctl stop 'php*-fpm'")
+        outside.everywhere("systemctl stop 'php*-fpm.service'")
         yield
     finally:
         outside.everywhere("systemctl start $(basename /lib/systemd/system/php*-fpm.service)")
