@@ -49,7 +49,7 @@ argument_specs:
         description:
           - Seconds of silence after which the others go on without a member. Writes wait for about half a second more.
           - By default 3, and 5 in an overlay. Raise it where hosts or the network stall for more than half of it.
-        type: float
+        type: raw
         default: "{{ 5 if ha_web_topology.overlay.network | default(none) else 3 }}"
       mariadb_disk_reserve:
         description:

@@ -20,7 +20,7 @@ def read(text: str) -> set[bytes]:
 def public_key(certificate: bytes) -> bytes:
     """Return its SubjectPublicKeyInfo, which follows serial number, algorithm, issuer, validity and subject."""
     fields = _content(_content(certificate))
-    for _ in range(6 if fields.startswith(_VERSION) else 5):
+    for _field in range(6 if fields.startswith(_VERSION) else 5):
         fields = fields[_span(fields)[1] :]
     return fields[: _span(fields)[1]]
 
