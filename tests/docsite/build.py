@@ -81,8 +81,9 @@ def lay_out(page: str) -> None:
 
     known = set(pages())
     text = (REPO / page).read_text(encoding="utf-8")
-    role = Path(page).parent.name
-    text = _VARIABLES.sub(f"## Variables\n\n[All entry points and variables](../../reference/{role}_role.rst)", text)
+    if page.startswith("roles/"):
+        reference = f"../../reference/{Path(page).parent.name}_role.rst"
+        text = _VARIABLES.sub(f"## Variables\n\n[All entry points and variables]({reference})", text)
     text = _LINK.sub(target, text)
     if page == "README.md":
         page, text = "index.md", text + "".join(navigation((REPO / CONTENTS).read_text(encoding="utf-8")))
