@@ -25,7 +25,7 @@
 - name: Configure and start PHP-FPM
   lvs.ha_web.ensure:
     role: "{{ __php_role }}"
-    steps: "{{ __php_steps.install + __php_steps.run }}"
+    steps: "{{ __php_steps.values() | flatten }}"
     reload: "{{ not __reload_later | default(false) }}"
   # Requests wait during a reload, so one node reloads at a time.
   throttle: "{{ 0 if __reload_later | default(false) else 1 }}"

@@ -6,8 +6,14 @@
 
 - name: Check that the host can get PHP
   lvs.ha_web.assert:
-    that: __php_version | length > 0
-    fail_msg: apt on {{ inventory_hostname }} has no package php-fpm. Check its sources, or set php_version.
+    # site would stop the former one on all servers at once.
+    that: __php_version | length > 0 and not (__php_former_running and __reload_later | default(false))
+    fail_msg: "{{ serves_another if __php_version else lacks_it }}"
+  vars:
+    lacks_it: apt on {{ inventory_hostname }} has no package php-fpm. Check its sources, or set php_version.
+    serves_another: >-
+      {{ inventory_hostname }} runs PHP {{ __php_former_running | join(', ') }}, and would get {{ __php_version }}.
+      Run lvs.ha_web.rolling_update first, which changes one server at a time, or set php_version to the one that runs.
 
 - name: Compute PHP's configuration
   ansible.builtin.set_fact:

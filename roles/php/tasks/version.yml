@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
 # The version that is installed, or else the distribution's: other archives only add newer ones.
-- name: Read the host's cores, memory and version of PHP
+- name: Read the host's cores, memory and versions of PHP
   lvs.ha_web.sh:
     cmd: |
       nproc
@@ -11,6 +11,9 @@
       test -e /sys/fs/cgroup/memory.max && read -r limit </sys/fs/cgroup/memory.max && test "$limit" != max &&
         memory=$((limit / 1024 < memory ? limit / 1024 : memory))
       echo $((memory / 1024))
+      set -- $(grep --files-with-matches --no-messages '^.ha-web.health.$' /etc/php/*/fpm/php-fpm.conf | cut -d/ -f4)
+      echo configured "$@"
+      echo running $(for one; do test ! -e "/run/php/php$one-fpm.pid" || echo "$one"; done)
       set -- /usr/sbin/php-fpm[0-9]*
       if test $# = 1 && test -x "$1"; then echo "${1##*fpm}"; else
         apt-cache madison php-fpm | sed --quiet --regexp-extended '$s/^[^|]*[|] *[0-9]+:([0-9]+[.][0-9]+).*/\1/p'

@@ -75,9 +75,28 @@ __php_steps:
     # A reload starts the program anew, so it also loads new extensions.
     - systemd_service: {name: "{{ __php_service_name }}", state: started, enabled: true}
       watch: "{{ __php_directory }}"
+  former:
+    - systemd_service: {name: "php{item}-fpm", state: started, enabled: true}
+      each: &former "{{ __php_former }}"
+      present: false
+    - file: {path: "/etc/tmpfiles.d/php{item}-fpm.conf", state: absent}
+      each: *former
+    - file: {path: "/etc/php/{item}/cli/conf.d/90-ha-web.ini", state: absent}
+      each: *former
+    - file: {path: "/etc/php/{item}/fpm/conf.d/90-ha-web.ini", state: absent}
+      each: *former
+    - file: {path: "/etc/php/{item}/fpm/conf.d/95-ha-web-eaccelerator.ini", state: absent}
+      each: *former
+    # Last, since it tells of the others.
+    - file: {path: "/etc/php/{item}/fpm/php-fpm.conf", state: absent}
+      each: *former
+      diff: false
 __php_role: {name: php, owns: [/var/log/ha-web-php-*.log*, /var/lib/php/ha-web-sessions, "{{ __php_temporary }}"]}
 
-__php_version: "{{ php_version | string or __php_of_host.stdout_lines[2:] | join }}"
+__php_version: "{{ php_version | string or __php_of_host.stdout_lines[4:] | join }}"
+# Other versions that have the role's configuration, and so its sockets.
+__php_former: "{{ __php_of_host.stdout_lines[2].split()[1:] | reject('eq', __php_version) }}"
+__php_former_running: "{{ __php_of_host.stdout_lines[3].split() | intersect(__php_former) }}"
 __php_hardware: "{{ __php_of_host.stdout_lines[:2] if __php_of_host is defined else [] }}"
 __php_command: /usr/bin/php{{ __php_version }}
 __php_daemon: /usr/sbin/php-fpm{{ __php_version }}
