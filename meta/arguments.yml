@@ -233,9 +233,10 @@ rolling_update:
       choices: [needed, always, never]
       mistaken: [reboot]
     update_debian:
-      description: The number of the next release of Debian. Without it O(update_all) refuses sources that lead there.
-      type: int
-      min: 13
+      description: >-
+        Upgrade hosts of Debian 12 to this release, and reboot them. It needs O(tier=all). See
+        L(From Debian 12 to 13, debian-13.md).
+      choices: ["13"]
     update_tasks:
       description: A file of your own tasks. They run after O(update_packages), and before O(update_all).
       type: path

@@ -36,6 +36,8 @@
           if wanted not in tiers and wanted != 'all'
           else 'tier ' ~ wanted ~ ' has no host in this inventory.'
           if not ha_web_topology.groups[wanted] and (wanted != 'web' or not ha_web_topology.virtual_services)
+          else 'update_debian changes all that a host does. Add -e tier=all.'
+          if wanted != 'all' and lookup('lvs.ha_web.argument', 'update_debian')
           else 'batch ' ~ size ~ ' would take all ' ~ smallest ~ ' servers of a service out at once. Make it smaller.'
           if wanted == 'web' and size >= smallest
           else 'batch ' ~ size ~ ' could take two of ' ~ holders | join(', ') ~ ', which hold data. Remove it.'
@@ -57,6 +59,14 @@
         key: ha_web_update
       changed_when: false
       when: inventory_hostname in (update_nodes or ha_web_topology.groups[wanted])
+
+- name: Prepare the next Debian
+  hosts: "{{ ['ha_web_update'] | select('in', groups) if lookup('lvs.ha_web.argument', 'update_debian') else [] }}"
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Prepare the next Debian
+      ansible.builtin.import_tasks: tasks/next_debian/prepare.yml
 
 - name: Find the holders of VIPs
   hosts: "{{ ['ha_web_update'] | select('in', groups) }}"
@@ -91,10 +101,14 @@
       ansible.builtin.add_host:
         name: "{{ item }}"
         groups: [ha_web_update_in_turn]
-      loop: "{{ (last + holders + others) | unique | reverse }}"
+      loop: "{{ [begun, (last + holders + others) | unique | reverse] | flatten | unique | reject('in', done) }}"
       changed_when: false
       vars:
         known: "{{ ansible_play_hosts | map('extract', hostvars) }}"
+        upgraded: "{{ known | selectattr('__next_debian', 'defined') }}"
+        begun: "{{ upgraded | selectattr('__next_debian', 'in', ['begun', 'stopped'])
+          | map(attribute='inventory_hostname') }}"
+        done: "{{ upgraded | selectattr('__next_debian', 'eq', 'done') | map(attribute='inventory_hostname') }}"
         members: "{{ known | selectattr('__mariadb_plan', 'defined') | map(attribute='__mariadb_plan.order') | first
           | default([]) }}"
         # A broken package should show on a host that has a stand-in.
@@ -119,6 +133,8 @@
       and not (__update_whole and [inventory_hostname] in __update_pools) }}"
     __update_yields: "{{ 'keepalived' in __update_roles
       and not (__update_whole and ha_web_topology.groups.directors == [inventory_hostname]) }}"
+    # An earlier run has taken it out, and half of its programs may not work.
+    __update_is_out: "{{ __next_debian | default('') == 'stopped' }}"
   tasks:
     - name: Claim the cluster
       ansible.builtin.import_tasks: tasks/claim.yml
@@ -134,13 +150,14 @@
       ansible.builtin.include_tasks: tasks/check_redundancy.yml
       vars:
         # With the next Debian it can join the others again.
-        __mariadb_for_good: "{{ lookup('lvs.ha_web.argument', 'update_debian') is not none }}"
+        __mariadb_for_good: "{{ __next_debian is defined }}"
+      when: not __update_is_out
 
     - name: Drain the server
       ansible.builtin.include_tasks: tasks/drain.yml
       vars:
-        drain_state: updating
-      when: __update_drains
+        drain_state: "{{ 'drained' if __next_debian is defined else 'updating' }}"
+      when: __update_drains and not __update_is_out
 
     - name: Put the director on standby
       ansible.builtin.include_role:
@@ -148,7 +165,7 @@
         tasks_from: standby
       vars:
         keepalived_standby: true
-      when: __update_yields
+      when: __update_yields and not __update_is_out
 
     - name: Update the host
       ansible.builtin.include_tasks: tasks/update.yml
@@ -172,18 +189,24 @@
         keepalived_standby: false
       when: __update_yields
 
+    - name: End the upgrade to the next Debian
+      lvs.ha_web.sh:
+        cmd: /usr/local/bin/ha-web next-debian finish
+      changed_when: true
+      when: __next_debian is defined and not ansible_check_mode
+
     # The check of its updates would come within the hour.
     - name: Refresh the findings of updates, and end a stop of the weekly one
       lvs.ha_web.sh:
         cmd: test ! -e /var/lib/ha-web/updates/state.json || /usr/local/bin/ha-web updates resume
-      when: lookup('lvs.ha_web.argument', 'update_all') and not ansible_check_mode
+      when: (lookup('lvs.ha_web.argument', 'update_all') or __next_debian is defined) and not ansible_check_mode
 
     - name: Show the result
       ansible.builtin.debug:
         msg: "{{ report | lvs.ha_web.readable }}"
       vars:
         report: |
-          {{ drain_report }}
+          {{ drain_report | default('') }}
           {{ restore_report | default(inventory_hostname ~ '  stays drained, as it was before') }}
       when: __update_drains
 

@@ -33,4 +33,4 @@
     # The roles would take a member that is joining for one that has to be started.
     - name: Wait until the host's data has caught up
       ansible.builtin.include_tasks: wait_for_redundancy.yml
-      when: lookup('lvs.ha_web.argument', 'update_debian') is none
+      when: __next_debian is not defined

@@ -17,13 +17,17 @@
 
 - name: Upgrade all packages
   ansible.builtin.include_tasks: upgrade_all.yml
-  when: lookup('lvs.ha_web.argument', 'update_all')
+  when: lookup('lvs.ha_web.argument', 'update_all') and __next_debian is not defined
+
+- name: Upgrade to the next Debian
+  ansible.builtin.include_tasks: next_debian/install.yml
+  when: __next_debian is defined and not ansible_check_mode
 
 - name: Reboot the host
   ansible.builtin.include_tasks: reboot.yml
   when: __update_reboot != 'never' and not ansible_check_mode
   vars:
-    __update_reboot: "{{ lookup('lvs.ha_web.argument', 'update_reboot')
+    __update_reboot: "{{ 'needed' if __next_debian is defined else lookup('lvs.ha_web.argument', 'update_reboot')
       or ('needed' if lookup('lvs.ha_web.argument', 'update_all') else 'never') }}"
 
 - name: Load the monitor's secret
@@ -53,5 +57,5 @@
   ansible.builtin.include_role:
     name: lvs.ha_web.application
     tasks_from: check_pages
-  when: lookup('lvs.ha_web.argument', 'update_all') and not ansible_check_mode
+  when: (lookup('lvs.ha_web.argument', 'update_all') or __next_debian is defined) and not ansible_check_mode
     and ha_web_topology.applications | length > 0 and inventory_hostname in ha_web_topology.groups.web

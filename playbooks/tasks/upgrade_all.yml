@@ -25,13 +25,12 @@
   register: __update_release
   when: not ansible_check_mode
 
-- name: Check that a new release of Debian is wanted
+- name: Check that the host keeps its release of Debian
   lvs.ha_web.assert:
-    that: found in ['', lookup('lvs.ha_web.argument', 'update_debian') | string]
+    that: found == ''
     fail_msg: >-
       The sources of {{ inventory_hostname }} lead to Debian {{ found }}, so it was not upgraded, and is still out of
-      service. Name its own release in them, not stable, and run this again. If you mean it, add
-      -e update_debian={{ found }}.
+      service. Name its own release in them, not stable, and run this again. If you mean it, see docs/debian-13.md.
   vars:
     found: "{{ __update_release.stdout | default('') | trim }}"
 
@@ -43,21 +42,5 @@
     lock_timeout: 600
   environment: *quiet
 
-# Among them is the path of Python.
-- name: Forget the host's facts
-  ansible.builtin.meta: clear_facts
-
-- name: Connect anew
-  ansible.builtin.meta: reset_connection
-
-- name: Gather facts
-  ansible.builtin.setup:
-    gather_subset: ["!all", "!min", distribution, network, platform]
-
-- name: List the installed packages
-  ansible.builtin.include_role:
-    name: lvs.ha_web.packages
-    tasks_from: install
-
-- name: Renew the claim on the cluster
-  ansible.builtin.import_tasks: renew_claim.yml
+- name: Read the host anew
+  ansible.builtin.import_tasks: after_upgrade.yml

@@ -21,6 +21,8 @@ STORAGE_UNHEALTHY = "/run/ha-web/storage-unhealthy"
 RELEASE_UNHEALTHY = "/run/ha-web/release-unhealthy"
 # By mount point, since when it has not answered, on the monotonic clock. It exists only while there is one.
 STORAGE_SILENT = "/run/ha-web/storage-silent"
+# A folder that exists from when a host has left its service for the next Debian until it is back.
+NEXT_DEBIAN = "/var/lib/ha-web/next-debian"
 MUTE_FOLDER = "/var/lib/ha-web/vrrp"
 
 _FILE_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._:-]*")

@@ -23,8 +23,8 @@ from unit.project.test_installing import TYPED
 from unit.support.manual import EXAMPLES, commands
 
 PAGES = [REPO / "README.md", *sorted(REPO.glob("docs/*.md"))]
-# By their names in the soak.
-TUTORIALS = {"tutorial.md": "TUTORIAL", "moving-wordpress.md": "MOVING"}
+# By their names in the soaks.
+TUTORIALS = {"tutorial.md": "TUTORIAL", "moving-wordpress.md": "MOVING", "debian-13.md": "DEBIAN"}
 
 
 @cache
@@ -82,7 +82,7 @@ def not_followed(page: str, name: str, soak_test: str) -> str:
 def test_commands_are_tested_or_examples(page: Path) -> None:
     text = page.read_text()
     if page.name in TUTORIALS:
-        text = not_followed(text, TUTORIALS[page.name], (REPO / "tests/soak/test_tutorials.py").read_text())
+        text = not_followed(text, TUTORIALS[page.name], "".join(on_nodes()))
     found = untested(text)
     assert not found, f"write a test, or put {EXAMPLES.strip()} below the heading"
 

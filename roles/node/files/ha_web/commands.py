@@ -51,6 +51,7 @@ COMMANDS = {
     "monitor-mail": "monitor.mailer",
     "monitor-webhook": "monitor.webhook",
     "nat": "network/nat.sh",
+    "next-debian": "updates.next_debian",
     "notify": "exporter.notify",
     "overlay": "network/overlay.sh",
     "overlay-key": "network/overlay_key.sh",

@@ -13,6 +13,7 @@ from pathlib import Path
 from ansible_collections.lvs.ha_web.plugins.module_utils._application import live
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace
 from ansible_collections.lvs.ha_web.plugins.module_utils._quarantine import standing
+from ansible_collections.lvs.ha_web.plugins.module_utils._track_paths import NEXT_DEBIAN
 
 from ..updates import state as updates
 from . import settings
@@ -60,6 +61,8 @@ def hindrance(known: Settings, name: str) -> str:
     # Where its update has stopped, a server that is alone does what it can.
     if (phase := updates.load().phase) and (phase != updates.STOPPED or len(known.hosts) > 1):
         return f"{known.host} is being updated"
+    if os.path.exists(NEXT_DEBIAN):
+        return f"{known.host} is being upgraded to the next Debian"
     others = _others()
     for one in [name] if name else known.applications:
         if live.is_paused(known.applications[one]) or one in others["migrating"]:

@@ -13,17 +13,17 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._command import run
 
 from ..files import text
 
-_QUIET = {
+QUIET = {
     "DEBIAN_FRONTEND": "noninteractive",
     "UCF_FORCE_CONFFOLD": "1",
     "APT_LISTCHANGES_FRONTEND": "none",
     "NEEDRESTART_SUSPEND": "1",
 }
-_KEEP_OURS = ("--force-confdef", "--force-confold")
+KEEP_OURS = ("--force-confdef", "--force-confold")
 _APT = ("apt-get", "--quiet", "--assume-yes", "--no-install-recommends", "--option=Dpkg::Use-Pty=0")
 # It removes nothing, and passes over what is on hold. A new kernel is a new package.
 _UPGRADE = ("upgrade", "--with-new-pkgs")
-_PATIENT = ("--option=DPkg::Lock::Timeout=600", *(f"--option=Dpkg::Options::={one}" for one in _KEEP_OURS))
+PATIENT = ("--option=DPkg::Lock::Timeout=600", *(f"--option=Dpkg::Options::={one}" for one in KEEP_OURS))
 _INSTALLS = re.compile(r"(?m)^Inst (\S+) (?:\[(\S+)\] )?\((\S+) (.*?) ?\[\S+\]\)")
 
 
@@ -44,8 +44,8 @@ class Update(NamedTuple):
         return "-security" in self.origins.lower()
 
 
-def _run(*command: str, shown: bool = False) -> str:
-    code, output, errors = run(command, **_QUIET)
+def output_of(*command: str, shown: bool = False) -> str:
+    code, output, errors = run(command, **QUIET)
     if shown:
         print(f"{output}{errors}".encode(errors="replace").decode(), flush=True)
     if code:
@@ -55,7 +55,7 @@ def _run(*command: str, shown: bool = False) -> str:
 
 def _change(*arguments: str) -> None:
     """The journal gets what it says."""
-    _run(*_APT, *_PATIENT, *arguments, shown=True)
+    output_of(*_APT, *PATIENT, *arguments, shown=True)
 
 
 def reason(said: str) -> str:
@@ -73,11 +73,11 @@ def updates(simulation: str) -> list[Update]:
 
 def pending() -> list[Update]:
     """Also those that are on hold, or need another package to go."""
-    return updates(_run(*_APT, "--simulate", "--ignore-hold", "--allow-change-held-packages", "dist-upgrade"))
+    return updates(output_of(*_APT, "--simulate", "--ignore-hold", "--allow-change-held-packages", "dist-upgrade"))
 
 
 def installable() -> list[Update]:
-    return updates(_run(*_APT, "--simulate", *_UPGRADE))
+    return updates(output_of(*_APT, "--simulate", *_UPGRADE))
 
 
 def other_release(found: Iterable[Update]) -> str:
@@ -96,12 +96,12 @@ def _releases(found: Iterable[Update]) -> Iterator[str]:
 
 def refresh() -> None:
     """Without the option, a mirror that does not answer is no error."""
-    _run(*_APT, "--error-on=any", "update")
+    output_of(*_APT, "--error-on=any", "update")
 
 
 def download() -> None:
     """It fails where another program has dpkg's lock, or has left its work undone."""
-    _run(*_APT, "--download-only", *_UPGRADE)
+    output_of(*_APT, "--download-only", *_UPGRADE)
 
 
 def is_unfinished() -> bool:
@@ -112,7 +112,7 @@ def install() -> None:
     """Also after a power loss in the middle of it."""
     if is_unfinished():
         # Half of a package cannot be configured, and apt unpacks it again.
-        run(["dpkg", *_KEEP_OURS, "--configure", "--pending"], **_QUIET)
+        run(["dpkg", *KEEP_OURS, "--configure", "--pending"], **QUIET)
         _change("--fix-broken", "--no-remove", "install")
     _change(*_UPGRADE)
     os.sync()
@@ -120,7 +120,9 @@ def install() -> None:
 
 def tidy() -> None:
     """Remove downloads, and the kernels that apt would: it keeps the running one and another."""
-    unused = re.findall(r"(?m)^Remv (linux-(?:image|headers|modules)-\d\S*)", _run(*_APT, "--simulate", "autoremove"))
+    unused = re.findall(
+        r"(?m)^Remv (linux-(?:image|headers|modules)-\d\S*)", output_of(*_APT, "--simulate", "autoremove")
+    )
     if unused:
         _change("purge", *unused)
-    _run(*_APT, "autoclean")
+    output_of(*_APT, "autoclean")
