@@ -52,7 +52,7 @@
       vars:
         own: "{{ ha_web_topology.nodes[inventory_hostname] | default({'tiers': [], 'roles': []}) }}"
         of_tiers: "{{ tiers | select('in', own.tiers) | reverse | map('extract', tiers) | flatten }}"
-        spanning: "{{ own.roles | select('in', ['scheduler', 'backup', 'exporter', 'monitor']) }}"
+        spanning: "{{ own.roles | select('in', ['mail', 'scheduler', 'backup', 'exporter', 'monitor']) }}"
 
     - name: Group the hosts to update
       ansible.builtin.group_by:
