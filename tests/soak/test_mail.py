@@ -114,12 +114,8 @@ def test_mail_outlasts_a_relay_that_is_down(site, provider):
     assert "Not sent: connect to" in try_mail(site, "host1")
     site.cluster.run("host1", "systemctl stop ha-web-mail")
     assert "host1" in faults(site)["mail_queue_down"]
-    # Postfix takes the age of a mail that is queued anew from its file.
-    site.cluster.run(
-        "host1",
-        "postsuper -r ALL && touch --date=-10min /var/spool/postfix/maildrop/* && systemctl start ha-web-mail",
-    )
-    wait_for("the finding", lambda: "Connection refused" in faults(site).get("mail_queue_stuck", ""), 120, every=3)
+    site.cluster.run("host1", "systemctl start ha-web-mail")
+    wait_for("the finding", lambda: "Connection refused" in faults(site).get("mail_queue_stuck", ""), 420, every=10)
     provider.start()
     provider.expect("While down", seconds=400)
     provider.expect("Password Reset", before + 1, seconds=400)
