@@ -41,9 +41,9 @@ def php_mail(site, host, subject, more=""):
     site.cluster.run(host, f"setpriv --reuid=www-data --regid=www-data --clear-groups --no-new-privs php -r '{code}'")
 
 
-def change(site, provider, host, **keys):
+def change(site, provider, node, **keys):
     site.variables[RELAY] = {key: value for key, value in {**provider.declared, **keys}.items() if value}
-    site.run("site", "--tags=mail", f"--limit={host}")
+    site.run("site", "--tags=mail", f"--limit={node}")
 
 
 def try_mail(site, host):
