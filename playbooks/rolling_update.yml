@@ -45,14 +45,9 @@
           else update_tasks ~ ' does not exist. Give the path of a file of tasks.'
           if update_tasks is defined and update_tasks | lvs.ha_web.controller_path is not file else '' }}"
 
-    # For all tiers: what others rely on comes first. The roles of the network do not depend on packages' versions.
     - name: Look up the roles to apply
       ansible.builtin.set_fact:
-        __update_roles: "{{ tiers[wanted] if wanted != 'all' else (of_tiers + spanning) | unique }}"
-      vars:
-        own: "{{ ha_web_topology.nodes[inventory_hostname] | default({'tiers': [], 'roles': []}) }}"
-        of_tiers: "{{ tiers | select('in', own.tiers) | reverse | map('extract', tiers) | flatten }}"
-        spanning: "{{ own.roles | select('in', ['mail', 'scheduler', 'backup', 'exporter', 'monitor']) }}"
+        __update_roles: "{{ tiers | lvs.ha_web.update_roles(wanted, ha_web_topology.nodes.get(inventory_hostname)) }}"
 
     - name: Group the hosts to update
       ansible.builtin.group_by:
@@ -101,23 +96,9 @@
       ansible.builtin.add_host:
         name: "{{ item }}"
         groups: [ha_web_update_in_turn]
-      loop: "{{ [begun, (last + holders + others) | unique | reverse] | flatten | unique | reject('in', done) }}"
+      loop: "{{ ansible_play_hosts | map('extract', hostvars)
+        | lvs.ha_web.update_order(lookup('lvs.ha_web.argument', 'tier'), ha_web_topology.single_points) }}"
       changed_when: false
-      vars:
-        known: "{{ ansible_play_hosts | map('extract', hostvars) }}"
-        upgraded: "{{ known | selectattr('__next_debian', 'defined') }}"
-        begun: "{{ upgraded | selectattr('__next_debian', 'in', ['begun', 'stopped'])
-          | map(attribute='inventory_hostname') }}"
-        done: "{{ upgraded | selectattr('__next_debian', 'eq', 'done') | map(attribute='inventory_hostname') }}"
-        members: "{{ known | selectattr('__mariadb_plan', 'defined') | map(attribute='__mariadb_plan.order') | first
-          | default([]) }}"
-        # A broken package should show on a host that has a stand-in.
-        single: "{{ ha_web_topology.single_points | list if lookup('lvs.ha_web.argument', 'tier') == 'all' else [] }}"
-        last: "{{ (single + (members[::-1] if lookup('lvs.ha_web.argument', 'tier') == 'database' else members[-1:]))
-          | select('in', ansible_play_hosts) }}"
-        holders: "{{ known | selectattr('ha_web_vips_held', 'defined') | selectattr('ha_web_vips_held')
-          | map(attribute='inventory_hostname') }}"
-        others: "{{ ansible_play_hosts if 'keepalived' in __update_roles else ansible_play_hosts[::-1] }}"
 
 - name: Update the hosts in turn
   hosts: "{{ ['ha_web_update_in_turn'] | select('in', groups) }}"

@@ -12,6 +12,7 @@
   block:
     - name: Claim the cluster for this run
       lvs.ha_web.claim:
+        seconds: "{{ __claim_seconds | default(omit) }}"
       delegate_to: "{{ item }}"
       loop: "{{ ha_web_claimed_on | default(directors) | reject('in', ha_web_unreachable | default([])) }}"
       loop_control:

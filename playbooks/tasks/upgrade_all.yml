@@ -34,6 +34,9 @@
   vars:
     found: "{{ __update_release.stdout | default('') | trim }}"
 
+- name: Extend the claim on the cluster
+  ansible.builtin.import_tasks: extend_claim.yml
+
 - name: Upgrade all packages; this may take long
   ansible.builtin.apt:
     upgrade: dist

@@ -31,15 +31,16 @@ class ActionModule(ActionBase):
         # Ansible makes this folder when it starts.
         folder = Path(constants.DEFAULT_LOCAL_TMP)
         stamp = folder / f"claim-{quote(str(self._task.delegate_to), safe='')}"
-        takes = self._task.args.get("state", "present") == "present"
-        if takes and stamp.exists() and 0 <= time.time() - stamp.stat().st_mtime < _FRESH_S:
+        # A release or a longer lease is recorded at once, and so is the renewal after it.
+        usual = self._task.args.get("state", "present") == "present" and "seconds" not in self._task.args
+        if usual and stamp.exists() and 0 <= time.time() - stamp.stat().st_mtime < _FRESH_S:
             return {"changed": False, "holder": {}}
         stamp.unlink(missing_ok=True)
         try:
             result = self._ask({**self._task.args, "run": this_run(folder.name)}, task_vars)
         except AnsibleConnectionFailure as error:
             return dict(unreachable(error))
-        if takes and self._task.delegate_to and result.get("holder") == {}:
+        if usual and self._task.delegate_to and result.get("holder") == {}:
             stamp.touch()
         return result
 

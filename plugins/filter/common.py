@@ -27,6 +27,7 @@ from ..plugin_utils._node.logs import merged_logs
 from ..plugin_utils._overlay.public_services import public_services
 from ..plugin_utils._php.role import php_settings
 from ..plugin_utils._release.plan import up_to_date
+from ..plugin_utils._rolling_update import update_order, update_roles
 from ..plugin_utils._steps.footprint import of_role as footprint
 from ..plugin_utils._topology.tiers import TIERS
 
@@ -81,4 +82,6 @@ class FilterModule:
             "topology": topology,
             "topology_errors": topology_errors,
             "up_to_date": up_to_date,
+            "update_order": update_order,
+            "update_roles": update_roles,
         }

@@ -24,6 +24,11 @@ options:
     type: str
     choices: [present, absent]
     default: present
+  seconds:
+    description: How long the claim lasts, where the next step may take more than ten minutes.
+    type: int
+    default: 600
+    version_added: 0.6.0
   run:
     description: This run. The action plugin sets it.
     type: dict
@@ -66,6 +71,7 @@ def main() -> None:
     module = AnsibleModule(
         {
             "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+            "seconds": {"type": "int", "default": LEASE_S},
             "run": {"type": "dict"},
             "ended": {"type": "str"},
         },
@@ -76,7 +82,7 @@ def main() -> None:
         if given["state"] == "absent" and not module.check_mode:
             give_up(FILE, given["run"])
         elif not module.check_mode:
-            holder = take(FILE, given["run"], LEASE_S, given["ended"] or "")
+            holder = take(FILE, given["run"], given["seconds"], given["ended"] or "")
     except OSError as error:
         module.fail_json(msg=f"{FILE} cannot be written: {error.strerror}.")
     module.exit_json(changed=False, holder=holder)

@@ -2,6 +2,9 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 # For a host that is out of service. Without Python, which is replaced meanwhile.
 ---
+- name: Extend the claim on the cluster
+  ansible.builtin.import_tasks: ../extend_claim.yml
+
 # An upgrade drains as an operator does, or site would end that. So it must remember whether one had.
 - name: Start the upgrade to Debian 13
   lvs.ha_web.sh:

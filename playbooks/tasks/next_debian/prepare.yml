@@ -27,6 +27,9 @@
     name: lvs.ha_web.node
   when: __next_debian != 'done'
 
+- name: Extend the claim on the cluster
+  ansible.builtin.import_tasks: ../extend_claim.yml
+
 - name: Try the sources of Debian 13, and download its packages; this may take long
   lvs.ha_web.sh:
     cmd: /usr/local/bin/ha-web next-debian {{ 'check' if ansible_check_mode else 'prepare' }}
