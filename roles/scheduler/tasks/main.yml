@@ -20,6 +20,16 @@
   ansible.builtin.import_role:
     name: lvs.ha_web.node
 
+# They would crash on the new settings, in the middle of a job. The new scheduler starts them again.
+- name: Stop the workers of release 0.5.0
+  lvs.ha_web.sh:
+    cmd: |
+      grep --quiet --no-messages /usr/lib/ha-web-scheduler /etc/systemd/system/ha-web-worker@.service || exit 0
+      systemctl stop 'ha-web-worker@*' && echo stopped
+  register: __scheduler_former
+  changed_when: __scheduler_former.stdout | length > 0
+  when: not ansible_check_mode
+
 - name: Install, configure and start the scheduler
   lvs.ha_web.ensure:
     role: "{{ __scheduler_role }}"

@@ -241,6 +241,12 @@ class Reader:
         declared.status_port = self._integer("ha_web_status_port", (0, PORTS[1]), -1, hosts)
         if declared.monitored:
             declared.monitors = list(declared.groups["monitor"] or declared.directors)
+        else:
+            declared.warnings += [
+                f"{name}: nobody is told, because {item} is false. Remove one of the two."
+                for name in ("monitor_mail", "monitor_webhook", "monitor_heartbeat")
+                if any(self.inventory.has(host, name) for host in hosts)
+            ]
         self._members = list(dict.fromkeys(others + declared.monitors))
 
     def _management_address(self, name: str) -> str:

@@ -9,7 +9,7 @@ import os
 import pwd
 import shlex
 import time
-from dataclasses import replace
+from dataclasses import asdict, replace
 from pathlib import Path
 
 import pytest
@@ -239,3 +239,10 @@ def test_timeout_ends_what_runs_in_the_background_too(server):
 def test_unknown_user_is_a_failed_run(server):
     assert server.run(user="nobody-here").problem == "could not be started"
     assert task.failure_mark("job").exists()
+
+
+def test_running_worker_reads_the_settings_of_a_later_release(server, tmp_path):
+    data = asdict(server.known) | {"all_applications": []}
+    data["applications"]["shop"]["later"] = data["tasks"]["job"]["later"] = True
+    (file := tmp_path / "settings.json").write_text(json.dumps(data))
+    assert replace(settings.load(file), written=5) == server.known

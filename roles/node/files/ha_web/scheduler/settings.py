@@ -5,15 +5,16 @@
 from __future__ import annotations
 
 import json
-from dataclasses import dataclass
+from dataclasses import dataclass, fields
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import GATES, HOMES, Application
 
 FILE = Path("/etc/ha-web-scheduler/settings.json")
 STATE = Path("/var/lib/ha-web-scheduler")
 RUN = Path("/run/ha-web-scheduler")
+_Entry = TypeVar("_Entry", Application, "Task", "Worker")
 
 
 @dataclass(frozen=True)
@@ -81,7 +82,13 @@ def load(file: Path | None = None) -> Settings:
     return Settings(
         **{key: data[key] for key in ("host", "hosts", "version", "server", "database", "shares")},
         written=int(file.stat().st_mtime),
-        applications=plain | {name: Application(**one) for name, one in data["applications"].items()},
-        tasks={key: Task(**one) for key, one in data["tasks"].items()},
-        workers={key: Worker(**one) for key, one in data["workers"].items()},
+        applications=plain | _entries(Application, data["applications"]),
+        tasks=_entries(Task, data["tasks"]),
+        workers=_entries(Worker, data["workers"]),
     )
+
+
+def _entries(kind: type[_Entry], data: dict[str, dict[str, Any]]) -> dict[str, _Entry]:
+    """Without the keys of a later release: tasks and workers go on through an upgrade."""
+    known = {one.name for one in fields(kind)}
+    return {name: kind(**{key: one[key] for key in known & one.keys()}) for name, one in data.items()}

@@ -645,3 +645,10 @@ def test_whatever_a_service_declares_is_rendered_or_reported(changes: dict[str, 
     except TopologyError:
         return
     assert render(topology).count("{") == render(topology).count("}")
+
+
+@pytest.mark.parametrize("name", ["monitor_mail", "monitor_webhook", "monitor_heartbeat"])
+def test_alerts_without_the_monitor_are_a_warning(name: str) -> None:
+    assert build(short(**{name: "somewhere"})).as_dict()["warnings"] == []
+    [warning] = build(short(ha_web_monitor=False, **{name: "somewhere"})).as_dict()["warnings"]
+    assert warning.startswith(f"{name}: nobody is told")
