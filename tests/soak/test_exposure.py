@@ -71,6 +71,26 @@ def test_many_addresses_wait_while_visitors_are_served(cluster):
     assert set(got["pages"]) == {"200"}
 
 
+def test_limits_are_changed_and_removed(public_site, cluster):
+    def refused(path, source):
+        post = f"curl --silent --output /dev/null --write-out '%{{http_code}} ' --interface {source} --data log=nobody"
+        ask = f"{post} --header 'Host: blog.example.test' http://{cluster.vip}{path}"
+        return cluster.run(cluster.client, f"for _ in $(seq 9); do {ask}; done").count("429")
+
+    with client_addresses(cluster, 2) as [stranger, office]:
+        limits = {"logins": ["/count.php"], "login_rate": "1r/m", "login_burst": 1, "login_exempt": [office]}
+        public_site.blog |= limits
+        try:
+            public_site.run("site", "--tags=nginx")
+            assert (refused("/count.php", stranger) >= 3, refused("/count.php", office)) == (True, 0)
+            assert refused("/wp-login.php", stranger) >= 3
+        finally:
+            for key in limits:
+                del public_site.blog[key]
+            public_site.run("site", "--tags=nginx")
+        assert (refused("/count.php", stranger), refused("/wp-login.php", stranger)) == (0, 0)
+
+
 def test_strangers_reach_only_the_site_and_the_monitors_login(cluster):
     listening = "".join(cluster.run(host, "ss --no-header --listening --tcp --numeric") for host in cluster.web)
     ports = set(re.findall(r":(\d+) ", listening))
