@@ -122,6 +122,8 @@ def test_fault_is_told_once_while_the_heartbeat_stops(outside):
     with without_php(outside):
         stopped = outside.now()
         fault = outside.message("fault", since, "Critical")
+        # Each channel looks at its own times.
+        outside.provider.expect("Critical: ")
         assert outside.got("ping", stopped + INTERVAL) == []
         assert "The heartbeat has stopped" in fault["text"]
         ended = outside.now()
