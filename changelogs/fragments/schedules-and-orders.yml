@@ -8,6 +8,7 @@ minor_changes:
   - International host names are converted to their ``xn--`` form.
   - The playbook ``validate`` warns of private names at a public CA, of ACME without port 80, of a source that is
     not there, of a schedule that is over, and of groups that are named almost like ours.
+  - The upgrade stops running workers once, within their ``stop_timeout``, and starts them again.
 bugfixes:
   - Orders succeed at a CA that also offers ``dns-persist-01``, or that needs up to five minutes.
   - A name that has no certificate and keeps failing is ordered once a day, so Let's Encrypt does not pause it.
