@@ -195,6 +195,24 @@ def test_tasks_run_and_mail_arrives(reader):
     site.provider.expect("Upgraded", len(HOSTS))
 
 
+def test_writer_that_leaves_forwards_no_new_connection(site):
+    """By stale ARP entries it could go in a circle, and fail when its time to live ends."""
+    cluster, vip = site.cluster, site.cluster.topology["database"]["vip"]
+    host = next(one for one in HOSTS if one not in Database(cluster).holders())
+    route, element = f"{vip} via {cluster.address(host)}", f"element inet ha_web_database closing {{ {vip} }}"
+
+    def is_forwarded():
+        before = cluster.run(host, count := "nstat --ignore --noupdate --zeros IpForwDatagrams | grep Ip")
+        knock = f"timeout 1 bash -c '>/dev/tcp/{vip}/3306'"
+        cluster.run(cluster.client, f"ip route add {route}; {knock}; ip route delete {route}")
+        return cluster.run(host, count).split()[1] != before.split()[1]
+
+    cluster.run(host, f"nft add {element}")
+    assert not is_forwarded()
+    cluster.run(host, f"nft delete {element}")
+    assert is_forwarded()
+
+
 def test_no_request_has_failed_and_nothing_is_lost(reader):
     serves(reader)
     reader.leave()
