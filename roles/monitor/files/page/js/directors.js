@@ -48,7 +48,7 @@ export function directorCard(app, director, level = 'h3') {
             ['Connection sync', figure(synchronises)],
             ...disks(director),
             ['Load', figure(number(director.load))],
-            ['Figures', director.age === null ? figure(UNKNOWN) : `${span(director.age)} old`],
+            ['Metrics', director.age === null ? figure(UNKNOWN) : `${span(director.age)} old`],
         ]));
 }
 

@@ -4,12 +4,12 @@
 
 import { actions } from './actions.js';
 import * as api from './api.js';
-import { backups } from './backups.js';
 import { fillCharts, redrawCharts } from './charts.js';
 import { directors } from './directors.js';
 import { audit, configuration } from './documents.js';
 import { h, update } from './dom.js';
 import { forgotten, freshness } from './freshness.js';
+import { hosts } from './hosts.js';
 import { shortcuts } from './keys.js';
 import { live } from './live.js';
 import { directorPage, historyPage, serverPage, sitePage } from './nodes.js';
@@ -22,6 +22,7 @@ import { theme } from './theme.js';
 import { tiers } from './tiers.js';
 import { timeline } from './timeline.js';
 import { topology } from './topology.js';
+import { upkeep } from './upkeep.js';
 import { findings, singlePoints, verdict, verdictBar } from './verdict.js';
 import { web } from './web.js';
 
@@ -39,11 +40,16 @@ const app = {
 
 const main = document.getElementById('main');
 
-const overview = () => [
-    findings(app), sites(app.state.sites),
-    section('cluster', 'Cluster', null, h('div', { class: 'card picture' }, topology(app.state, app.width))),
-    singlePoints(app), services(app), directors(app), web(app), ...tasks(app.state), backups(app.state), ...tiers(app),
-];
+const picture = () => section('cluster', 'Cluster', null,
+    h('div', { class: 'card picture' }, topology(app.state, app.width)));
+
+function overview() {
+    const cards = hosts(app.state);
+    return [
+        findings(app), upkeep(app.state), cards, sites(app.state.sites), cards ? null : picture(),
+        singlePoints(app), services(app), directors(app), web(app), ...tasks(app.state), ...tiers(app),
+    ];
+}
 
 const VIEWS = {
     overview, timeline, configuration, audit, history: historyPage, server: serverPage, director: directorPage,

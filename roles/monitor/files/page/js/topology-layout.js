@@ -9,7 +9,7 @@ import { directorState, tierState, word, worst } from './words.js';
 const MOST = 12; // more real servers than these are drawn as one, but for those in trouble
 
 /** A sum that is unknown when nothing of it is known. */
-const sum = (values) => {
+export const sum = (values) => {
     const known = values.filter((value) => value !== null && value !== undefined);
     return known.length ? known.reduce((one, two) => one + two, 0) : null;
 };
@@ -35,7 +35,7 @@ function vipRate(address, services) {
     return sum((own.length ? own : marked).map((service) => service.connections_per_second));
 }
 
-function vips(state) {
+export function vips(state) {
     const found = new Map();
     for (const director of state.directors) {
         for (const router of director.routers) {
@@ -50,7 +50,7 @@ function vips(state) {
     return [...found.values()];
 }
 
-function vipNode(vip) {
+export function vipNode(vip) {
     const [state, detail] = vip.held.length > 1 ? ['fault', `on ${vip.held.length} directors`]
         : vip.held.length ? ['up', `on ${vip.held[0]}`]
             : vip.unsure ? ['unknown', UNKNOWN] : ['down', 'on no director'];
@@ -121,8 +121,12 @@ function edges(state, drawn, addresses, behind) {
             const rate = sum(server.flows.filter((one) => one.director === director).map((one) => one.rate));
             found.push({ from: `director ${director}`, to: `server ${server.name}`, rate, state: server.state });
         }
-        const mounts = state.web.filter((node) => server.names.includes(node.name)).flatMap((node) => node.storage);
+        const web = state.web.filter((node) => server.names.includes(node.name));
+        const mounts = web.flatMap((node) => node.storage);
         for (const node of behind) {
+            if (web.length && node.state === 'writer') {
+                found.push({ from: `server ${server.name}`, to: node.key, rate: 0, state: 'ok' });
+            }
             const used = mounts.filter((mount) => node.shares.includes(mount.path)).map((mount) => mount.state);
             if (!used.length) continue;
             const mounted = ['gone', 'unknown', 'ok'].find((one) => used.includes(one));

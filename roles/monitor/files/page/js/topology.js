@@ -5,7 +5,7 @@
 import { s } from './dom.js';
 import { icon } from './icons.js';
 import { layout, shorten } from './topology-layout.js';
-import { tone, word } from './words.js';
+import { shortTitle, tone, word } from './words.js';
 
 function edge(one) {
     const still = one.mount || one.flow === 0;
@@ -24,8 +24,7 @@ function node(one) {
     const letters = Math.floor((one.w - 40) / 7.4);
     const detail = one.detail.length <= letters + 3 ? one.detail : one.detail.split(' · ')[0];
     const said = `${one.title}: ${one.detail}${one.tier ? ` · ${one.tier}` : ''}`;
-    // In a narrow box, "Replicated storage" is "storage" and "Arbitrator of the database" is "Arbitrator".
-    const tier = one.tier?.length > letters + 3 ? one.tier.split(' of the ')[0].split(' ').at(-1) : one.tier;
+    const tier = one.tier?.length > letters + 3 ? shortTitle(one.tier) : one.tier;
     return s(
         one.link ? 'a' : 'g',
         {

@@ -45,6 +45,10 @@ const WORDS = {
 export const tone = (state) => (WORDS[state] ?? WORDS.unknown)[1];
 export const word = (state) => (WORDS[state] ?? WORDS.unknown)[0];
 
+/** "Replicated storage" is "Storage", and "Arbitrator of the database" is "Arbitrator". */
+export const shortTitle = (title) =>
+    title.split(' of the ')[0].split(' ').at(-1).replace(/^./, (first) => first.toUpperCase());
+
 /** A director in one word: the worst that is true of it, else what its routers are. */
 export function directorState(director) {
     if (director.reach !== 'ok') return director.reach;

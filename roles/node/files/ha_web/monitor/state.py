@@ -9,6 +9,7 @@ from typing import Any
 
 from . import pool, sites, storage, tasks
 from .backups import backups
+from .certificates import certificates
 from .configuration import Configuration, Node, Service, Tier
 from .database import UNITS, Database, database
 from .figures import Figures
@@ -90,6 +91,7 @@ def situation(configuration: Configuration, scrapes: Scrapes, now: float) -> Sit
     schedulers = tasks.servers(configuration, scrapes)
     answer |= {"tasks": tasks.tasks(schedulers), "workers": tasks.workers(schedulers)}
     answer["backups"] = backups(configuration, scrapes, now)
+    answer["certificates"] = certificates(configuration, scrapes)
     answer["floating_address"] = floating_address(configuration, scrapes)
     answer["updates"] = updates(configuration, scrapes)
     return Situation(configuration, scrapes, found, cluster, replicas, served, answer)

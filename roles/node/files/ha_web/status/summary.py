@@ -42,7 +42,7 @@ def summary(settings: Settings, scrapes: Scrapes, now: float) -> dict[str, Any]:
         "maintenance": sorted(
             {x for one in reports.values() for (x,), on in one.by("ha_web_maintenance", "application").items() if on}
         ),
-        "certificates": _certificates(reports),
+        "certificates": known.state["certificates"],
         "backups": {kind: backups.get(kind, {}).get("last") for kind in ("backup", "proof")}
         if settings["backups"]
         else None,
@@ -80,13 +80,3 @@ def _releases(reports: Reports) -> dict[str, dict[str, str]]:
         for application, release in one.by("ha_web_release_info", "application", "release"):
             found.setdefault(application, {})[name] = release
     return found
-
-
-def _certificates(reports: Reports) -> dict[str, float]:
-    """Return when each ends, the first first. 0 is for a name that has none yet."""
-    found: dict[str, float] = {}
-    for one in reports.values():
-        for kind, label in (("acme", "name"), ("certificate", "path")):
-            for (name,), end in one.by(f"ha_web_{kind}_expiry_timestamp_seconds", label).items():
-                found[name] = min(end, found.get(name, end))
-    return dict(sorted(found.items(), key=lambda one: one[1]))

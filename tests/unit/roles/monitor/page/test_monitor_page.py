@@ -136,6 +136,8 @@ def test_the_database_has_writer_votes_and_members(look: Look, monitor: Monitor,
     expect(page.get_by_role("region", name="Hosts of virtual routers")).to_have_count(0)
     assert "is-writer" in node(page, "database db1")
     assert "is-ok" in node(page, "arbitrator db5")
+    expect(page.locator(".edge[data-key*='> database']")).to_have_count(2)
+    expect(page.locator(".edge[data-key$='> database db1']")).to_have_count(2)
     assert page.evaluate("document.documentElement.scrollWidth") <= width
     assert [one for one in contrasts(page) if one[0] < 4.5] == []
     page.screenshot(path=tmp_path / "database.png", full_page=True)
@@ -165,10 +167,12 @@ def test_backups(look: Look, monitor: Monitor, tmp_path: Path) -> None:
     who = {"user": "admin", "role": "operator"}
     monitor.state = backups.of(tmp_path, "all is well") | who
     page = look(width=360)
-    section = page.get_by_role("region", name="Backups")
-    expect(section.locator(".badge")).to_have_text([re.compile(r"\d.* ago$")] * 2 + ["ok"])
+    section = page.locator(".upkeep [data-key=Backups]")
+    section.locator("summary").click()
+    expect(section.locator(".badge:visible")).to_have_text([re.compile(r"\d.* ago$")] * 3 + ["ok"])
     monitor.state = backups.of(tmp_path, "full") | who
     expect(section.locator(".badge")).to_contain_text(["ago, the last attempt failed", "ago", "full"])
+    expect(section.locator("summary .badge")).to_have_class("badge fair")
     expect(page.locator(".findings")).to_contain_text("It is <full>.")
     assert page.evaluate("document.documentElement.scrollWidth") <= 360
     assert [one for one in contrasts(page) if one[0] < 4.5] == []
