@@ -6,7 +6,7 @@ SHELL := /bin/bash
 .PHONY: help venv up wordpress proof kills rehearse status shell down engine-up engine-down engine-status \
         readmes docs lint unit page-test sanity ee-test engine-test integration database-test \
         bench bench-ipvs bench-topology bench-faults bench-web bench-balancer bench-php bench-pages bench-backup \
-        bench-visits bench-overlay bench-idle release-check molecule molecule-all \
+        bench-visits bench-overlay bench-idle bench-runs release-check molecule molecule-all \
         again soak test jobs newcomer release clean-cache
 LAB := PYTHONPATH=tests .venv/bin/python -m lab
 # Those tests also look at pages in a browser.
@@ -111,7 +111,7 @@ integration: venv ## the modules on the real kernel, keepalived.conf in keepaliv
 database-test: venv ## imports, backups, proofs and restores on Galera members of each release: make database-test ARGS="-k view"
 	@$(LAB) database $(ARGS)
 
-bench: venv ## the cluster deployed by stock Ansible and run again, beside 0.4.0, a peer and keepalived's own times (two hours)
+bench: venv ## the cluster deployed by stock Ansible and run again, beside 0.5.0, a peer and keepalived's own times (two hours)
 	@$(LAB) run .venv/bin/python -m lab.bench.site --inventory molecule/default/inventory --out build/bench-site
 
 bench-ipvs: venv ## large IPVS tables beside ipvsadm and pyroute2: times, memory, messages (7 minutes)
@@ -146,6 +146,9 @@ bench-overlay: venv ## what the overlay of rented hosts costs a visit, beside a 
 
 bench-idle: venv ## CPU time and memory of our services on idle hosts, beside a release: make bench-idle ARGS="--release 0.5.0"
 	@$(LAB) run .venv/bin/python -m lab.bench.idle $(ARGS)
+
+bench-runs: venv ## site and audit without a change on three hosts, by stock Ansible, beside release 0.5.0 (30 minutes)
+	@$(LAB) run .venv/bin/python -m lab.bench.runs $(ARGS)
 
 bench-backup: venv ## import, backup, proof and restore beside the bare tools: make bench-backup ARGS="--sizes 1 --no-s3"
 	@PYTHONPATH=tests:.collections .venv/bin/python -m lab.bench.backup $(ARGS)

@@ -21,6 +21,7 @@
     audit_node: "{{ ha_web_topology.nodes[inventory_hostname] | default({'roles': [], 'exports': []}) }}"
     audit_roles: {}
     __node_in_cluster: true
+    __audit_postponed: true
     # Nothing is installed, so nothing need be known of packages.
     packages_installed: {}
   tasks:
@@ -51,6 +52,21 @@
       ansible.builtin.include_tasks: tasks/audit_role.yml
       vars:
         audit_role: packages
+
+    - name: Compare the steps of all roles with the host
+      lvs.ha_web.audit_steps:
+        roles: "{{ audit_roles }}"
+      register: audit_compared
+      failed_when: false
+      no_log: true
+
+    - name: Record the differences
+      ansible.builtin.set_fact:
+        audit_roles: "{{ audit_compared.roles | default({}) }}"
+        audit_broken: "{{ audit_broken | default({}) | combine({} if 'roles' in audit_compared else unanswered) }}"
+      vars:
+        unanswered: "{{ dict(audit_roles | product([audit_compared.msg | default('the host did not answer')])) }}"
+      no_log: true
 
     - name: Listen for VRRP adverts
       lvs.ha_web.vrrp_info:
@@ -115,14 +131,13 @@
         owner: root
         group: ha-web-monitor
         mode: "0640"
-      delegate_to: "{{ item }}"
-      loop: "{{ ha_web_topology.monitor.hosts if lookup('lvs.ha_web.argument', 'audit_publish') else [] }}"
-      run_once: true
       ignore_unreachable: true
       # The report has been shown: neither a full disk nor an unreachable host fails the audit here.
       ignore_errors: true  # noqa: ignore-errors
       changed_when: false
-      when: (hostvars[item].audit_read.units | default({}))['ha-web-monitor'].ActiveState | default('') == 'active'
+      when:
+        - (audit_read.units | default({}))['ha-web-monitor'].ActiveState | default('') == 'active'
+        - inventory_hostname in ha_web_topology.monitor.hosts and lookup('lvs.ha_web.argument', 'audit_publish')
 
     - name: Fail if there are findings
       lvs.ha_web.fail:

@@ -19,11 +19,12 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
 from ..plugin_utils._inventory import plain
+from ..plugin_utils._steps import postponed
 from ..plugin_utils._steps.apply import Applier, FailedError
-from ..plugin_utils._steps.audit import said
+from ..plugin_utils._steps.audit import compared, expected
 from ..plugin_utils._steps.footprint import footprint
 from ..plugin_utils._steps.model import Step, StepError, flushed, steps, tree
-from ..plugin_utils._steps.questions import checksum, question
+from ..plugin_utils._steps.questions import query
 from ..plugin_utils._steps.render import render
 
 # All other steps are modules without an action of their own.
@@ -65,7 +66,7 @@ class ActionModule(ActionBase):
         try:
             if "audit" in given:
                 # Only queries the host: make and do, the ways to write, are not reached.
-                result["said"] = said(given["audit"], self._steps, self.ask())
+                result["said"] = self._audit(given["audit"])
             else:
                 applier.apply(self._steps, given.get("reload", True))
         except FailedError as failure:
@@ -73,8 +74,7 @@ class ActionModule(ActionBase):
         return {**result, "changed": bool(result["changed_names"] or result["unread"])}
 
     def ask(self) -> list[dict[str, Any]]:
-        checksums = json.dumps([checksum(step) for step in self._steps])
-        answer = self._module(questions=list(map(question, self._steps)), checksums=checksums, **self._role)
+        answer = self._module(**query(self._steps), **self._role)
         if answer.get("failed"):
             raise FailedError(answer)
         return list(answer["there"])
@@ -93,6 +93,12 @@ class ActionModule(ActionBase):
         durable = step.content is not None and (self._role or step.arguments.get("owner") == "root")
         with _naming(step):
             return self._action(flushed(step) if durable else step)
+
+    def _audit(self, more: dict[str, Any]) -> dict[str, Any]:
+        said = expected(more, self._steps)
+        if self._variables.get("__audit_postponed"):
+            return {**said, "postponed": postponed.put(self._steps)}
+        return compared(said, self._steps, self.ask())
 
     def _module(self, **arguments: Any) -> dict[str, Any]:
         done = self._execute_module(module_args={"steps": [], **arguments}, task_vars=self._variables)

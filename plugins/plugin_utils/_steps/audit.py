@@ -13,8 +13,19 @@ from .questions import parameters, strays
 Answer = Mapping[str, Any]
 
 
-def said(more: Mapping[str, Any], steps: Sequence[Step], answers: Sequence[Answer]) -> dict[str, Any]:
-    """Return how a host's answers differ from the steps, beside what the role asks ``more``."""
+def expected(more: Mapping[str, Any], steps: Sequence[Step]) -> dict[str, Any]:
+    """Return what follows from the steps alone, beside what the role asks ``more``."""
+    return {
+        **more,
+        "known": [step.name for step in steps if step.present],
+        "units": [step.name for step in steps if _started(step)],
+        "kept": [step.name for step in steps if step.status],
+        "sysctls": {name: value for step in steps for name, value in parameters(step).items()},
+    }
+
+
+def compared(said: Mapping[str, Any], steps: Sequence[Step], answers: Sequence[Answer]) -> dict[str, Any]:
+    """Return that, with how a host's answers differ from the steps."""
     problems = [problem for step, answer in zip(steps, answers) for problem in _problems(step, answer)]
     problems += [_problem(step.name, "exists, but is not declared") for step in strays(steps, answers)]
     # The audit reads these files, to tell the line that differs, or what a daemon makes of them.
@@ -25,15 +36,7 @@ def said(more: Mapping[str, Any], steps: Sequence[Step], answers: Sequence[Answe
         and "missing" not in answer
         and (answer.get("edited") or "validate" in step.arguments)
     ]
-    return {
-        **more,
-        "known": [step.name for step in steps if step.present],
-        "files": files,
-        "units": [step.name for step in steps if _started(step)],
-        "kept": [step.name for step in steps if step.status],
-        "sysctls": {name: value for step in steps for name, value in parameters(step).items()},
-        "problems": [*problems, *more.get("problems", ())],
-    }
+    return {**said, "files": files, "problems": [*problems, *said.get("problems", ())]}
 
 
 def _started(step: Step) -> bool:

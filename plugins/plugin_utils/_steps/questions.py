@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import hashlib
+import json
 import re
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -25,6 +26,11 @@ _SEEN = {
     "group": {"name", "gid", "system", "force"},
     "sysctl": {"sysctl_file", "values"},
 }
+
+
+def query(steps: Sequence[Step]) -> dict[str, Any]:
+    """Return the arguments with which the module answers for these steps."""
+    return {"questions": list(map(question, steps)), "checksums": json.dumps(list(map(checksum, steps)))}
 
 
 def question(step: Step) -> dict[str, Any]:

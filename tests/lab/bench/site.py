@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""The cluster deployed by stock Ansible, and run again: beside release 0.4.0, a peer and keepalived's own times.
+"""The cluster deployed by stock Ansible, and run again: beside release 0.5.0, a peer and keepalived's own times.
 
     python -m lab.bench.site --inventory FOLDER --out FILE
 
@@ -42,7 +42,7 @@ SITE = REPO / "playbooks/site.yml"
 _SHARED = REPO / "molecule/shared"
 _FOLDER = BUILD / "bench-site"
 _WORDPRESS = REPO / "tests/lab/bench/wordpress/hosts.yml"
-_RELEASE = REPO / "tests/releases/lvs-ha_web-0.4.0.tar.gz"
+_RELEASE = REPO / "tests/releases/lvs-ha_web-0.5.0.tar.gz"
 _MITOGEN = {
     "ANSIBLE_STRATEGY": "mitogen_linear",
     "ANSIBLE_STRATEGY_PLUGINS": str(Path(ansible_mitogen.__file__).parent / "plugins/strategy"),
@@ -53,7 +53,7 @@ _SAME = (
     "--tags=validate,php,apache,nginx,realserver,ipvsadm,keepalived",
     '--extra-vars={"ha_web_firewall": false, "ha_web_monitor": false, "ha_web_shares": []}',
 )
-WHOLE, EARLIER, SAME = "whole cluster", "whole cluster, 0.4.0", "four daemons"
+WHOLE, EARLIER, SAME = "whole cluster", "whole cluster, 0.5.0", "four daemons"
 FIRST, AGAIN, DEPLOY = "first run", "no change", "deploy"
 PEER = "debops==3.3.2"
 _PACKAGES = (PEER, "netaddr==1.3.0")  # a filter of its wants the second
@@ -246,7 +246,7 @@ def measure(cluster: Cluster) -> dict[str, Any]:
     own = Cluster(with_defaults(cluster.inventory))
     steps = Steps(6)
     runs: dict[str, Runs] = {}
-    with steps.step("0.4.0") as detail:
+    with steps.step("0.5.0") as detail:
         runs[EARLIER] = deployed(cluster, detail, "lvs.ha_web.site", archive=_RELEASE)
     with steps.step("whole") as detail:
         runs[WHOLE] = deployed(cluster, detail, "lvs.ha_web.site")
@@ -279,7 +279,7 @@ def measure(cluster: Cluster) -> dict[str, Any]:
 
 
 def _row(runs: Mapping[str, Any], name: str, kind: str) -> tuple[str, ...]:
-    """Return a run's figures, with their ratios to 0.4.0, or for four daemons to the peer."""
+    """Return a run's figures, with their ratios to 0.5.0, or for four daemons to the peer."""
     run, base = runs[name][kind], runs[PEER if name in (PEER, SAME) else EARLIER].get(kind)
     cells = [f"{kind}: {name}"]
     for key in ("seconds", "calls"):

@@ -188,6 +188,23 @@ def test_a_template_that_cannot_be_rendered_is_named(tmp_path: Path) -> None:
     assert "'nowhere' is undefined" in message
 
 
+def test_one_query_for_all_roles_finds_what_each_would(tmp_path: Path) -> None:
+    (tmp_path / "edited").write_text("by hand")
+    steps = {
+        "first": [{"copy": {"content": "{{ word }}", "dest": f"{tmp_path}/edited"}}],
+        "empty": [],
+        "last": [{"file": {"path": f"{tmp_path}/{name}", "state": "absent"}} for name in ("gone", "edited")],
+    }
+    own = {"problems": [{"subject": "its own"}]}
+    audits = [{"lvs.ha_web.ensure": {"steps": one, "audit": own}, "register": name} for name, one in steps.items()]
+    roles = {name: f"{{{{ {name}.said }}}}" for name in steps} | {"other": own}
+    play(tmp_path, *audits, {"lvs.ha_web.audit_steps": {"roles": roles}})
+    each = ran(tmp_path)["roles"]
+    assert [len(one["problems"]) for one in map(each.get, ("empty", "last", "other"))] == [1, 2, 1]
+    assert [one["content"] for one in each["first"]["files"]] == ["hello"]
+    assert ran(tmp_path, "--extra-vars", "__audit_postponed=true")["roles"] == each
+
+
 @pytest.mark.parametrize(
     ("roles", "audited"),
     [

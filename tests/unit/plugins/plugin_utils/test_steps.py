@@ -11,8 +11,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps import audit
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.apply import Applier, FailedError
-from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.audit import said
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.batch import change
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.footprint import footprint
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._steps.model import Step, StepError, flushed, steps
@@ -92,9 +92,9 @@ def test_a_refusal_does_not_show_the_item() -> None:
 
 def test_the_audit_lists_the_units_that_have_a_status() -> None:
     declared = [{"systemd_service": {"name": "a", "state": "started"}, "status": "true"}]
-    for present, expected in ((True, ["a"]), (False, [])):
+    for present, kept in ((True, ["a"]), (False, [])):
         read = steps({"steps": declared, "present": present})
-        assert said({}, read, [{"done": True}])["kept"] == expected
+        assert audit.expected({}, read)["kept"] == kept
 
 
 def test_other_arguments_are_refused() -> None:
