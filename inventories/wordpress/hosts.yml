@@ -27,9 +27,8 @@ all:
         # A port of this machine leads to the VIP, and nothing leads out of the lab.
         url: "{{ lab_url | default('http://' ~ ha_web_vip) }}"
         settings: {WP_HTTP_BLOCK_EXTERNAL: true}
-        # Three hosts share one processor, which has no time left for these two. The cluster of make up has the monitor.
-        tasks: [{name: cron, enabled: false}]
-    ha_web_monitor: false
+    # The monitor by a port of this machine.
+    monitor_names: [127.0.0.1]
     ha_web_mail_relay: false
     # A container sees the engine's memory, and each transfer of the database copies the log.
     mariadb_settings: {innodb_buffer_pool_size: 128M, innodb_log_file_size: 8M}

@@ -19,7 +19,7 @@ from ..settings import REPO
 from ..tools import applications
 from . import clusters
 from .status import table
-from .up import first_page, url
+from .up import first_page, monitor_url, url, who_may_log_in
 
 # By kind of request: who does what, and the seconds between two.
 _PEOPLE = {
@@ -48,13 +48,14 @@ def up() -> None:
             cluster.run(host, WITHOUT_GEOREPLICATION)
         detail(" ".join(cluster.nodes))
     address = url(found, cluster)
-    with steps.step("deploy") as detail, first_page(address, "the proof"):
+    with steps.step("deploy") as detail, first_page(address, "the monitor"):
         browser = json.dumps({"lab_url": address.rstrip("/")})
         playbook.run(found, cluster.inventory, REPO / "playbooks/site.yml", detail, "--extra-vars", browser)
     with steps.step("proof") as detail:
         lines = _power_loss(cluster, detail)
     _show(lines)
     report.say(f"""WordPress is up: {address}wp-admin/   user editor, password "the lab's editor\"""")
+    report.say(f"Its monitor: {monitor_url(found, cluster)}   {who_may_log_in()}")
     report.say("make status · make shell NODE=host1 · make proof · make down")
 
 
