@@ -6,8 +6,8 @@ version: 0.6.0
 readme: README.md
 authors:
   - The lvs.ha_web authors
-description: A highly available PHP or WordPress site on Debian, with load balancing by LVS and keepalived, nginx,
-  Apache, a MariaDB Galera database, replicated storage, certificates and backups.
+description: A highly available WordPress or PHP site on three Debian hosts, rented or your own, with LVS and
+  keepalived, nginx, Apache, MariaDB Galera, replicated storage, HTTPS, mail, backups, updates and a monitor.
 license:
   - GPL-3.0-or-later
 tags: [linux, networking, infrastructure, database, storage, ha, loadbalancer, lvs, ipvs, keepalived, nginx, apache,

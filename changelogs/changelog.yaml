@@ -803,17 +803,8 @@ releases:
     - description: Read a host's NFS exports, mounts and kernel support
       name: nfs_info
       namespace: ''
-    - description: One step of an application's release on a web server
-      name: release
-      namespace: ''
-    - description: Choose the release for all web servers
-      name: release_plan
-      namespace: ''
     - description: Fail if a virtual service has no server, or does not answer
       name: serving
-      namespace: ''
-    - description: Test\-mount shares, and copy the files of those that move
-      name: shares
       namespace: ''
     - description: Create the files that hold drains, live weights and the standby
         of a director
@@ -1162,13 +1153,14 @@ releases:
         seem to be in different networks, and of variables that are meant for another
         project's role. If such a role reads one on the same hosts, set it in that
         role's play.
-      release_summary: 'A PHP site with its database, files, certificates and backups
+      release_summary: A PHP site with its database, files, certificates and backups
         now runs on three hosts, any of which may die. To upgrade, run ``site --check
         --diff``, and then ``site``. Before that, do what applies to you. If directors
         also serve and you have a firewall of your own, open TCP port 8849 between
-        them. If you have a cron job for WordPress, remove it. If you have shares on
-        GlusterFS, set the options that ``site`` warns of. If scripts match the names
-        of tasks or their messages, adjust them. The porting guide has the rarer cases.'
+        them. If you have a cron job for WordPress, remove it. If you have shares
+        on GlusterFS, set the options that ``site`` warns of. If scripts match the
+        names of tasks or their messages, adjust them. The porting guide has the rarer
+        cases.
       security_fixes:
       - 'Secrets no longer appear in messages: credentials in a git URL, which were
         on a command line too, ldirectord''s ``passwd`` and ``secret`` in the report

@@ -444,7 +444,7 @@ backup_restore:
 
 backups:
   description: >-
-    Lists the backups, or makes or proves one. It also restores, as C(backup_restore) does. See L(Backups, backups.md).
+    Lists the backups, or makes or verifies one. It also restores, as C(backup_restore) does. See L(Backups, backups.md).
   options:
     backup_now:
       description: Make a backup.
@@ -452,7 +452,7 @@ backups:
       default: false
       mistaken: [backup]
     prove_now:
-      description: Prove that the newest backup restores.
+      description: Verify that the newest backup restores.
       type: bool
       default: false
       mistaken: [prove, proof, verify, verify_now]

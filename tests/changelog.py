@@ -12,6 +12,8 @@ from typing import Any
 import yaml
 
 REPO = Path(__file__).resolve().parents[1]
+# In the description of the whole, not in that of an option.
+_INTERNAL = re.compile(r"^(  )?description:\s+(- )?Internal\b", re.MULTILINE)
 
 
 def public(folder: str, announced: list[dict[str, Any]]) -> list[dict[str, Any]]:
@@ -19,7 +21,7 @@ def public(folder: str, announced: list[dict[str, Any]]) -> list[dict[str, Any]]
 
     def is_internal(name: str) -> bool:
         pages = (REPO / "plugins" / folder).glob(f"{name}.*")
-        return any(re.search(r"\bInternal\b", page.read_text(encoding="utf-8")) for page in pages)
+        return any(_INTERNAL.search(page.read_text(encoding="utf-8")) for page in pages)
 
     return [one for one in announced if not is_internal(one["name"])]
 

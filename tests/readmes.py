@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import takewhile
 from pathlib import Path
 from typing import Any
 
@@ -151,15 +152,21 @@ def variables(entry_points: dict[str, Spec]) -> str:
     return "\n\n".join(parts)
 
 
+def _includes(options: dict[str, Spec], others: dict[str, Spec]) -> bool:
+    return len(others) > 1 and all(options.get(name) == option for name, option in others.items())
+
+
 def arguments(playbooks: dict[str, Spec]) -> str:
     """Return the Markdown of all playbooks."""
     parts = []
     for name, spec in playbooks.items():
-        parts += [
-            f"## {name}",
-            _prose(spec["description"], "\n\n"),
-            *(_tables(spec["options"]) if "options" in spec else ()),
-        ]
+        parts += [f"## {name}", _prose(spec["description"], "\n\n")]
+        own = spec.get("options", {})
+        earlier = takewhile(name.__ne__, playbooks)
+        if like := next((one for one in earlier if _includes(own, playbooks[one].get("options", {}))), ""):
+            parts.append(f"It takes the arguments of [`{like}`](#{like}).")
+            own = {key: option for key, option in own.items() if key not in playbooks[like]["options"]}
+        parts += _tables(own) if own else ()
         if borrowed := spec.get("borrows"):
             parts.append(f"It also reads {', '.join(map(_code, borrowed))}.")
     return "\n\n".join(parts)

@@ -1,7 +1,7 @@
 ---
 bugfixes:
   - A restore or an import loads its dump into a staging database, and replaces nothing unless all of it loads. Before,
-    a row of 9 MB or a wide table passed the proof, and the restore left no table. The proof now uses the same loader,
+    a row of 9 MB or a wide table passed verification, and the restore left no table. That now uses the same loader,
     Galera and the members' settings.
   - Restores keep the definers of views, triggers and routines, views that select from other databases, and the history
     of system-versioned tables. After an import the application can alter its views.

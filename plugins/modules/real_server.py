@@ -159,7 +159,7 @@ seconds:
   type: float
   sample: 1.2
 unknown:
-  description: Internal. The director does not send to the server yet.
+  description: The director does not send to the server yet. Internal.
   returned: with O(deployed_only), if true
   type: bool
   version_added: 0.5.0

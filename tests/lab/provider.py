@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import json
 import shlex
+import subprocess
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -18,10 +19,11 @@ from typing import Any
 
 from .authority import ROOTS, Authority
 from .cluster import Cluster
+from .engine import image, namespace
 from .in_nodes import provider_api
 from .in_nodes.people import SITE
 from .report import wait_for
-from .settings import TAP_ADDRESS
+from .settings import GUEST_ADDRESS, NETNS, RELEASES, TAP_ADDRESS
 
 ROUTER, GATEWAY, FLOATING, MTU = "router", "172.31.1.1", "203.0.113.100", 1450
 PUBLIC = {
@@ -55,10 +57,11 @@ table ip provider {{
         ip daddr {TAP_ADDRESS} masquerade
         ip saddr {OWN["host3"]} snat to {PUBLIC["host3"]}
     }}
-    # The hosts' own connections, to the CA and the backups, would stall.
+    # SSH would stall, and so would the hosts' own connections: to backups, mail and CA.
     chain clamp {{
         type filter hook forward priority 0
-        tcp sport {{ 22, 14000 }} tcp flags syn tcp option maxseg size set {MTU - 40}
+        tcp sport {{ 22, 587, 14000 }} tcp flags syn tcp option maxseg size set {MTU - 40}
+        tcp dport 22 tcp flags syn tcp option maxseg size set {MTU - 40}
     }}
     chain cut {{ type filter hook forward priority 0; }}
 }}"""
@@ -138,6 +141,28 @@ class Provider:
             f"echo '{network}' >/etc/lab-network && echo '{_UNIT}' >/etc/systemd/system/lab-network.service"
             " && systemctl enable --now lab-network",
         )
+
+    @contextmanager
+    def reached_from_the_lab(self) -> Iterator[None]:
+        """Let the namespace of the embedded engine reach the public addresses, as a controller on the internet does."""
+
+        def routes(verb: str) -> None:
+            for address in (*ENTRANCES, OWN["client"]):
+                route = ["ip", "route", verb, address, "via"]
+                subprocess.run([*namespace.inside(NETNS), *route, GUEST_ADDRESS], check=True)
+                self._cluster.engine.client().containers.run(
+                    image.name(RELEASES[0], "stack"),
+                    [*route, "10.91.9.2"],
+                    network_mode="host",
+                    cap_add=["NET_ADMIN"],
+                    remove=True,
+                )
+
+        routes("replace")
+        try:
+            yield
+        finally:
+            routes("delete")
 
     def api(self, **values: object) -> dict[str, Any]:
         """Set parts of the API's state, and return all of it."""

@@ -19,20 +19,23 @@ from urllib.parse import quote, urlsplit
 
 import pytest
 import yaml
-from lab import backup_server, playbook, stock
+from lab import backup_server, playbook, provider, stock
 from lab.authority import ROOTS, Authority
 from lab.cluster import Cluster
+from lab.edited_site import EditedSite
 from lab.engine import namespace
+from lab.in_nodes.provider_api import TOKEN
+from lab.measure import mail_provider
 from lab.on_call import SHARED
+from lab.provider import FLOATING, HOSTS
+from lab.report import wait_for
 from lab.settings import BUILD, NETNS, REPO
 from lab.tools import applications
 
 HERE = Path(__file__).with_name("tutorials")
 EDITOR = REPO / "molecule/web/files/editor.py"
 FOLDER = BUILD / "tutorials"
-HOSTS = ("host1", "host2", "host3")
-NET = "10.90.52."
-CLIENT, VIP = f"{NET}50", f"{NET}100"
+CLIENT = provider.OWN["client"]
 TUTORIAL, MOVING = "tutorial.md", "moving-wordpress.md"
 BLOG, NEWS = "www.example.test", "news.example.test"
 OLD_PASSWORD, OLD_UPLOADS = "of the old site", "/var/www/html/wp-content/uploads"
@@ -40,9 +43,11 @@ OLD_PASSWORD, OLD_UPLOADS = "of the old site", "/var/www/html/wp-content/uploads
 OURS = {
     "restic@192.0.2.9": f"vault@{CLIENT}",
     "192.0.2.8": CLIENT,
-    "192.0.2.": NET,
     "example.org": "example.test",
     "https://wordpress.org/latest.tar.gz": (FOLDER / "latest.tar.gz").as_uri(),
+    "provider: hetzner": f"provider: hetzner\n  endpoint: {provider.API}/v1",
+    "the token for the API": TOKEN,
+    "what your mail provider asks for": mail_provider.PASSWORD.replace("'", "''"),
 }
 INSTALL = "apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -qq --yes --no-install-recommends"
 # WordPress asks its makers for updates and news.
@@ -67,6 +72,8 @@ def furnish(home, cluster):
     shutil.rmtree(home / ".ansible/collections")
     (home / "ha_web").symlink_to(REPO)
     (home / ".ssh").mkdir()
+    known = home / "known_hosts"
+    known.write_text(known.read_text().replace(provider.OWN["host3"], provider.PUBLIC["host3"]))
     # SSH does not look into $HOME.
     config = home / ".ssh/config"
     config.write_text(f"IdentityFile {home}/key\nUserKnownHostsFile {home}/known_hosts\nBatchMode yes\n")
@@ -79,7 +86,7 @@ def furnish(home, cluster):
 
 def point(reader, address, roots, everybody=True):
     """Let the moving site's name lead to an address, and the reader's curl trust a file of certificates."""
-    names = {BLOG: VIP, NEWS: address}
+    names = {BLOG: FLOATING, NEWS: address}
     resolved = "".join(f"resolve {name}:{port}:{to}\n" for name, to in names.items() for port in (80, 443))
     (reader.home / ".curlrc").write_text(f"cacert {reader.home / roots}\n{resolved}")
     hosts = "".join(f"{to} {name}\n" for name, to in names.items())
@@ -93,24 +100,35 @@ def point(reader, address, roots, everybody=True):
 def reader():
     """Somebody with a shell, which is in the folder ``at``, and the machines of the first section."""
     shutil.rmtree(FOLDER, ignore_errors=True)
-    (FOLDER / "nodes").mkdir(parents=True)
-    shutil.copy(HERE / "nodes.yml", FOLDER / "nodes")
-    cluster = Cluster(FOLDER / "nodes")
+    # Only the lab reads this inventory: the one that is deployed is on the page.
+    nodes = EditedSite("tutorials/nodes", REPO / "molecule/rented/inventory/hosts.yml")
+    nodes.variables |= {"ha_web_applications": [], "lab_volumes": ["/srv"]}
+    for host in nodes.groups["directors"]["hosts"].values():
+        host["lab_image"] = "bare"
+    cluster = Cluster(nodes.inventory)
+    if not cluster.engine.is_embedded:
+        pytest.skip("the reader needs routes to the rented hosts, and only the embedded engine's are the lab's")
     for one in ("destroy.yml", "create.yml"):
         playbook.output(cluster.engine, cluster.inventory, SHARED / one)
     subprocess.run(["tar", "-czf", "latest.tar.gz", code("wordpress", "trixie").name], cwd=FOLDER, check=True)
     for host in HOSTS:
-        cluster.run(host, f"{INSTALL} openssh-server sudo && systemctl stop ssh")
+        cluster.run(host, f"{INSTALL} openssh-server sudo iproute2 procps && systemctl stop ssh")
+    router = provider.Provider(cluster)
+    router.build()
     backup_server.start(cluster)
+    mail = mail_provider.Provider(cluster)
     authority = Authority(cluster, 0, 90 * 86400)
     authority.introduce(HOSTS)
     with ExitStack() as stack:
         stack.callback(playbook.output, cluster.engine, cluster.inventory, SHARED / "destroy.yml")
+        stack.enter_context(router.reached_from_the_lab())
         home = stack.enter_context(stock.controller(cluster)).home
         furnish(home, cluster)
         sudo = json.loads((home / "login.json").read_text())["all"]["vars"]["ansible_become_password"]
-        ours = {**OURS, "what sudo asks admin for": sudo}
+        relay = f"  host: {mail_provider.NAME}\n"
+        ours = {**OURS, "what sudo asks admin for": sudo, relay: f"{relay}  ca: {json.dumps(mail.declared['ca'])}\n"}
         made = SimpleNamespace(cluster=cluster, authority=authority, home=home, at=home, ours=ours, secrets={})
+        made.mail, made.router = mail, router
         point(made, CLIENT, "roots.pem")
         yield made
 
@@ -118,14 +136,13 @@ def reader():
 def shell(reader, script):
     """Run commands as in the reader's terminal, and return what it shows. All is in build/tutorials/terminal.log."""
     home, log = reader.home, FOLDER / "terminal.log"
-    inside = namespace.inside(NETNS) if reader.cluster.engine.is_embedded else []
     path = os.pathsep.join(map(str, (home / "bin", Path(sys.executable).parent, os.environ["PATH"])))
     begun = time.monotonic()
     with log.open("a") as terminal:
         print(f"$ {script.strip()}", file=terminal, flush=True)
         start = terminal.tell()
         done = subprocess.run(
-            [*inside, "bash", "-eo", "pipefail", "-c", f"{script}\npwd >{home}/at"],
+            [*namespace.inside(NETNS), "bash", "-eo", "pipefail", "-c", f"{script}\npwd >{home}/at"],
             env={"HOME": str(home), "LANG": "C.UTF-8", "PATH": path, "EDITOR": "editor"},
             cwd=reader.at,
             stdin=subprocess.DEVNULL,
@@ -203,23 +220,46 @@ def test_project_with_its_vault(reader):
 
 
 @pytest.mark.step
-def test_deployment_on_bare_hosts(reader):
+def test_deployment_on_a_bare_host(reader):
     for host in HOSTS:
         reader.cluster.run(host, "! dpkg-query --show nginx && ! dpkg-query --show mariadb-server")
     follow(reader, TUTORIAL, 5)
 
 
 @pytest.mark.step
-def test_site_has_https_and_an_editor(reader):
+def test_site_has_https_mail_and_an_editor(reader):
     follow(reader, TUTORIAL, 6)
+    reader.mail.expect("Test mail from")
     password = reader.secrets["vault_editor_password"]
-    shell(reader, f"curl -fsS {editor(reader, BLOG, password, 'post', 'Hello')} | grep 'All about Hello'")
+    reader.hello = editor(reader, BLOG, password, "post", "Hello")
+    shell(reader, f"curl -fsS {reader.hello} | grep 'All about Hello'")
     editor(reader, BLOG, password, "upload", "first.pdf", 1)
 
 
-def test_backup_is_proved(reader):
+def test_backup_is_verified(reader):
     said = " ".join(follow(reader, TUTORIAL, 7).split())
     assert re.search(r"can be restored: [\d,]+ rows, 1 file, 1 release", said), said
+
+
+@pytest.mark.step
+def test_two_more_hosts_get_the_site(reader):
+    follow(reader, TUTORIAL, 8)
+    bricks = [uploads(reader, host, "/srv/ha-web/bricks/ha-web-blog-wp-content-uploads/20*") for host in HOSTS]
+    assert [len(one) for one in bricks] == [1] * 3
+    assert bricks[1:] == bricks[:2]
+
+
+def test_first_host_may_die_and_somebody_is_told(reader):
+    before = len(reader.mail.mails("host1"))
+    reader.cluster.kill("host1")
+    try:
+        reader.router.wait_for_holder("host2", "host3")
+        shell(reader, f"curl -fsS --max-time 60 --retry 5 --retry-all-errors {reader.hello} | grep 'All about Hello'")
+        wait_for("a mail about host1", lambda: len(reader.mail.mails("host1")) > before, 300, 2)
+    finally:
+        reader.cluster.power_on("host1")
+        reader.cluster.run("host1", "systemctl start ssh")
+    wait_for("no fault", lambda: reader.cluster.run("host2", "ha-web status --timeout 10"), 300, 5)
 
 
 def write(reader, title, file):
@@ -268,9 +308,9 @@ def test_old_site_is_copied(reader):
 @pytest.mark.step
 def test_copy_works_before_the_name_moves(reader):
     assert "Old news" in follow(reader, MOVING, 5)
-    has_everything(reader, VIP, uploads(reader, "client", OLD_UPLOADS))
+    has_everything(reader, FLOATING, uploads(reader, "client", OLD_UPLOADS))
     reader.cluster.run("host2", "! grep --recursive 'old secret' /srv/applications/news/releases")
-    point(reader, VIP, "old.pem", everybody=False)
+    point(reader, FLOATING, "old.pem", everybody=False)
     reader.trial = editor(reader, NEWS, OLD_PASSWORD, "post", "Trial")
     point(reader, CLIENT, "old.pem")
 
@@ -283,19 +323,19 @@ def test_last_copy(reader):
     follow(reader, MOVING, 6)
     assert status(reader) == "503"
     follow(reader, MOVING, 4)
-    has_everything(reader, VIP, uploads(reader, "client", OLD_UPLOADS))
-    point(reader, VIP, "old.pem")
+    has_everything(reader, FLOATING, uploads(reader, "client", OLD_UPLOADS))
+    point(reader, FLOATING, "old.pem")
     assert status(reader, urlsplit(reader.trial).path) == "404"
 
 
 @pytest.mark.step
 def test_name_moves(reader):
     follow(reader, MOVING, 7)
-    point(reader, VIP, "roots.pem")
+    point(reader, FLOATING, "roots.pem")
     write(reader, "Nouveauté", "new.pdf")
     files = uploads(reader, "host3", "/srv/ha-web/news-wp-content-uploads")
     assert uploads(reader, "client", OLD_UPLOADS).items() < files.items()
-    has_everything(reader, VIP, files)
+    has_everything(reader, FLOATING, files)
     assert "5 files, 2 releases" in " ".join(follow(reader, MOVING, 8).split())
 
 

@@ -133,7 +133,7 @@ def test_the_page_names_all(page: str, pattern: str) -> None:
     "block",
     [
         block
-        for page in (REPO / "README.md", *INVENTORY_PAGES, PAGES["storage"])
+        for page in (*INVENTORY_PAGES, PAGES["storage"])
         for block in blocks(page)
         if isinstance(block, dict)  # A list holds tasks.
     ],
@@ -141,6 +141,12 @@ def test_the_page_names_all(page: str, pattern: str) -> None:
 )
 def test_what_is_shown_of_the_inventory_is_right(block: dict[str, Any]) -> None:
     assert not report_of(declared(block))
+
+
+def test_the_readme_has_the_site_that_the_tutorials_soak_deploys() -> None:
+    [readme] = (one["all"] for one in blocks(REPO / "README.md"))
+    _vault, hosts, variables, *_others = blocks(REPO / "docs/tutorial.md")
+    assert readme == {"children": hosts["all"]["children"], "vars": variables}
 
 
 def test_what_is_shown_of_nginx_is_right() -> None:

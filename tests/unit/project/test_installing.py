@@ -64,9 +64,10 @@ def test_the_archive_works_and_speaks_in_lines(tmp_path: Path) -> None:
     assert install(tmp_path, "From an archive") == ABOVE
     (tmp_path / "inventory").mkdir()
     hosts = re.findall(r"```yaml\n(.*?)```", (REPO / "README.md").read_text(), re.S)[0]
-    vault = "".join(f"    vault_{name}_password: a secret\n" for name in ("editor", "mail"))
+    vault = "".join(f"    {name}: a-secret\n" for name in re.findall(r"vault_\w+", hosts))
     (tmp_path / "inventory/hosts.yml").write_text(hosts + vault)
-    (tmp_path / "wordpress.tar.gz").touch()
+    (tmp_path / "wordpress").mkdir()
+    typed(tmp_path, "ssh-keygen -q -t ed25519 -N '' -f backup_key")
     [summary] = re.findall(r"=> (\{.*?^\})", typed(tmp_path, VALIDATE), re.M | re.S)
     assert json.loads(summary)["msg"][0].startswith("web   192.0.2.100:80 ")
     refused = typed(tmp_path, f"{VALIDATE} -e ha_web_vip=nonsense", code=2)

@@ -250,4 +250,4 @@ def test_each_alert_is_seen_to_fire_and_is_in_the_manual() -> None:
     )
     here = {f"HaWeb{one.split()[0]}" for table in tables for alerts in table.values() for one in alerts}
     assert names == here | set(re.findall(r'alertname="(\w+)"', TESTS.read_text()))
-    assert names == set(re.findall(r"HaWeb\w+", (RULES.parents[3] / "docs/monitor.md").read_text()))
+    assert names == set(re.findall(r"HaWeb\w+", (RULES.parents[3] / "roles/monitor/README.md").read_text()))
