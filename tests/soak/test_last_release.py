@@ -15,6 +15,9 @@ NAME = "blog.example.test"
 HABITS = Habits(NAME, "private", {"download": 4, "session": 4, "post": 60})
 # With the new command and the old units; with a drained server; between a member's settings and its restart.
 KILLED_AT = ("Open the declared ports", "Reload the daemons", "Restart MariaDB")
+# It is in a job nearly all the time, and finishes that one when it is told to stop.
+JOBS = "trap stop=1 TERM; until test $stop; do echo job begun; sleep 5 || true; echo job ended; done"
+LOGGED = "journalctl --unit='ha-web-worker@*' --output=cat | grep ^job"
 PROGRAMS = "ls -d /usr/lib/ha-web/* /usr/lib/ha-web-* /usr/local/lib/ha-web/* 2>/dev/null; true"
 
 
@@ -24,6 +27,7 @@ def test_upgrade_fails_no_request(killed_at):
     del site.groups["outside"]["hosts"]["plain"]
     # It would only slow the runs down that end before they come to it.
     site.variables["ha_web_monitor"] = not killed_at
+    site.blog["workers"] = [{"name": "jobs", "command": JOBS}]
     with site.nodes():
         site.deploy("0.5.0")
         cluster = site.cluster
@@ -37,4 +41,8 @@ def test_upgrade_fails_no_request(killed_at):
         assert users.failed() + users.losses({}, ()) == []
         status.wait_until(cluster, "host1", "no fault", lambda seen: not seen["faults"])
         assert [len(cluster.run(host, PROGRAMS).split()) for host in cluster.web] == [1, 1, 1]
+        for host in cluster.web:
+            jobs = cluster.run(host, LOGGED)
+            assert "job ended" in jobs
+            assert "job begun\njob begun" not in jobs
         assert "No finding." in site.run("audit")

@@ -140,13 +140,13 @@ def test_what_is_taken_back_is_gone(cluster: Cluster) -> None:
 
 @pytest.mark.soak
 def test_server_that_fails_its_checks_afterwards_stays_out(cluster: Cluster) -> None:
-    """nginx accepts plain HTTP where the directors ask over TLS. The run ends before it is any other server's turn."""
+    """A rule turns the directors away, which no check on the server sees. The run ends before it is any other server's turn."""
     wrong: dict[str, Any] = {
-        "nginx_sites": [{"name": "plain", "ports": [80, 443]}],
+        "nginx_sites": [{**OWN, "raw": ["if ($remote_addr != 127.0.0.1) { return 503; }"]}],
         "nginx_pools": [],
         "restore_timeout": 10,
+        "ha_web_reload_in_turn": True,
     }
-    wrong["ha_web_reload_in_turn"] = True
     said = playbook.refused(cluster.engine, cluster.inventory, SITE, *arguments(**wrong))
     assert f"{NODE} does not pass its health checks" in said
     assert cluster.unhealthy()
