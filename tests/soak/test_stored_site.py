@@ -65,7 +65,7 @@ def site():
         [made.backup] = re.findall(r"Made the backup (\w+)", cluster.run("host1", "ha-web-backup backup"))
         made.before = stored(cluster)
         assert len(made.before["uploads"]) >= 3
-        assert len(made.before["keys"]) >= 3
+        assert len(made.before["keys"]) == 2, "the keys, and one certificate"
         yield made
 
 
