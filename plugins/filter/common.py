@@ -44,7 +44,10 @@ def readable(text: str) -> str | list[str]:
     # A plugin's options are known once it is loaded, and another callback may be in use.
     callback_loader.get("default", class_only=True)
     form = config.get_config_value("result_format", plugin_type="callback", plugin_name="default")
-    return text if form == "yaml" else text.splitlines()
+    if form != "yaml":
+        return text.splitlines()
+    # YAML would quote a single line, and double its apostrophes.
+    return f"{text}\n" if "'" in text and "\n" not in text else text
 
 
 def pool_changes(

@@ -21,5 +21,5 @@ EXAMPLES: |
       msg: "{{ report | lvs.ha_web.readable }}"
 RETURN:
   _value:
-    description: The text, or its lines.
+    description: The text, or its lines. A single line with an apostrophe gets a line break, or YAML would quote it.
     type: raw
