@@ -69,7 +69,7 @@ def test_the_archive_works_and_speaks_in_lines(tmp_path: Path) -> None:
     (tmp_path / "wordpress").mkdir()
     typed(tmp_path, "ssh-keygen -q -t ed25519 -N '' -f backup_key")
     [summary] = re.findall(r"=> (\{.*?^\})", typed(tmp_path, VALIDATE), re.M | re.S)
-    assert json.loads(summary)["msg"][0].startswith("web   192.0.2.100:80 ")
+    assert json.loads(summary)["msg"][0].startswith("web   10.213.0.1:80 ")
     refused = typed(tmp_path, f"{VALIDATE} -e ha_web_vip=nonsense", code=2)
     assert '  ha_web_vip: "nonsense" is not an IP address.' in refused.splitlines()
     for command in DOCUMENTATION:
