@@ -444,7 +444,8 @@ backup_restore:
 
 backups:
   description: >-
-    Lists the backups, or makes or verifies one. It also restores, as C(backup_restore) does. See L(Backups, backups.md).
+    Lists the backups, or makes or verifies one. It also restores, as C(backup_restore) does. See
+    L(Backups, backups.md).
   options:
     backup_now:
       description: Make a backup.

@@ -7,7 +7,8 @@ release_summary: |
   1. In a firewall of your own, let pings, UDP 852, TCP and UDP 854, TCP 8850 and TCP 24099 pass between the hosts.
   2. Behind a CDN, list it in ``nginx_trusted_proxies``. Otherwise its headers are dropped, and its visitors share the
      new limit on logins.
-  3. Run ``site`` with all hosts up. It restarts the database's members, Apache and workers in turn, and the site serves.
+  3. Run ``site`` with all hosts up. It restarts the database's members, Apache and workers in turn, while the site
+     serves.
   4. Set ``ha_web_update_window``, or update by ``rolling_update``: unattended-upgrades now leaves the cluster's daemons
      alone.
 

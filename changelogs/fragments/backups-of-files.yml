@@ -8,7 +8,7 @@ minor_changes:
 bugfixes:
   - backup - A backup that a reboot or its time-out stops unlocks the repository, if that answers within 5 s.
     The next one waited for 30 minutes.
-  - backup - After a verification had found damaged data, the next backups succeeded and were unreadable too. They now fail
+  - backup - After damaged data had been found, the next backups succeeded and were unreadable too. They now fail
     until the repository is repaired.
   - backup - With restic 0.18 an S3 bucket that does not exist is created, as with 0.14.
   - backup - Snapshots of failed attempts are removed, so they are not restic's ``latest``.

@@ -140,7 +140,7 @@ def test_what_is_taken_back_is_gone(cluster: Cluster) -> None:
 
 @pytest.mark.soak
 def test_server_that_fails_its_checks_afterwards_stays_out(cluster: Cluster) -> None:
-    """A rule turns the directors away, which no check on the server sees. The run ends before it is any other server's turn."""
+    """A rule turns the directors away, which no check on the server sees. The run ends at that server."""
     wrong: dict[str, Any] = {
         "nginx_sites": [{**OWN, "raw": ["if ($remote_addr != 127.0.0.1) { return 503; }"]}],
         "nginx_pools": [],

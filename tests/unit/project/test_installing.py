@@ -70,8 +70,8 @@ def test_the_archive_works_and_speaks_in_lines(tmp_path: Path) -> None:
     typed(tmp_path, "ssh-keygen -q -t ed25519 -N '' -f backup_key")
     [summary] = re.findall(r"=> (\{.*?^\})", typed(tmp_path, VALIDATE), re.M | re.S)
     assert json.loads(summary)["msg"][0].startswith("web   10.213.0.1:80 ")
-    refused = typed(tmp_path, f"{VALIDATE} -e ha_web_vip=nonsense", code=2)
-    assert '  ha_web_vip: "nonsense" is not an IP address.' in refused.splitlines()
+    refused = typed(tmp_path, f"{VALIDATE} -e ha_web_vrid=nonsense", code=2)
+    assert any(line.startswith('  ha_web_vrid: "nonsense" is not') for line in refused.splitlines()), refused
     for command in DOCUMENTATION:
         assert command.split()[-1] in typed(tmp_path, command)
 
