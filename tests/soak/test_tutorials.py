@@ -258,7 +258,8 @@ def test_first_host_may_die_and_somebody_is_told(reader):
         wait_for("a mail about host1", lambda: len(reader.mail.mails("host1")) > before, 300, 2)
     finally:
         reader.cluster.power_on("host1")
-    wait_for("no fault", lambda: "No faults." in reader.cluster.run("host2", "ha-web status --timeout 10; true"), 300, 5)
+    ask = "ha-web status --timeout 10; true"
+    wait_for("no fault", lambda: "No faults." in reader.cluster.run("host2", ask), 300, 5)
 
 
 def write(reader, title, file):
