@@ -239,7 +239,7 @@ def test_what_nobody_knows_is_unknown(look: Look, monitor: Monitor) -> None:
         assert not re.search(r"\b0\b", said)
     expect(page.locator(".pulse")).to_have_count(0)
     # Only priorities and names are known of the directors.
-    known = page.locator("#main .deck").first.inner_text()
+    known = page.get_by_role("region", name="Directors").inner_text()
     assert sorted(re.findall(r"^\d+$", known, re.M)) == ["100", "150"]
 
 
