@@ -53,6 +53,7 @@
       vars:
         audit_role: packages
 
+    # A failure becomes a finding in the next task.
     - name: Compare the steps of all roles with the host
       lvs.ha_web.audit_steps:
         roles: "{{ audit_roles }}"
