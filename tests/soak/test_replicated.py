@@ -84,7 +84,9 @@ def test_site_moves_from_nfs(site: EditedSite) -> None:
         assert "store1 has no stand-in" not in site.run()
     site.groups[GROUP]["hosts"]["store1"] = site.groups.pop("storage")["hosts"]["store1"]
     has_three_equal_copies(site)
-    assert not any(playbook.recap(site.run()).values())
+    # Each host has the list of groups, for `ha-web status`.
+    changed = {task.split("]")[0] for task in site.run().split("TASK [") if "\nchanged: " in task}
+    assert changed == {"lvs.ha_web.node : Configure ha-web status, updates, time and logs"}
     assert "No finding." in site.run("audit")
 
 
