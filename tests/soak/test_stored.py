@@ -100,13 +100,14 @@ def site(request, tmp_path_factory):
 
 def history(monitor):
     series = monitor.ask("/api/history?chart=load&hours=1").json["series"]
-    return [at for one in series for at, value in one["points"] if value is not None]
+    return {at for one in series for at, value in one["points"] if value is not None}
 
 
 @pytest.mark.step
 def test_users_log_history_certificates_drains_sessions_and_releases_stay(site):
     monitor = Monitor(site.cluster, OPERATOR, site.cluster.address("lvs1"))
-    wait_for("some history", lambda: history(monitor), 120, every=2)
+    # A chart's first point lies up to one step after the first sample.
+    wait_for("two points of history", lambda: len(history(monitor)) > 1, 120, every=2)
     assert monitor.act("drain", "web3").status == 200
     before, upgraded_at = site.stored(), time.time()
 
