@@ -185,7 +185,7 @@ def test_dead_host_is_replaced_by_one_of_the_newer_release(site: EditedSite) -> 
     site.move(GROUP, "store4")
     client = site.cluster.run("web1", "pgrep --exact glusterfs")
     with unnoticed(site):
-        site.run("site", NFS)
+        site.run()
     assert site.cluster.run("web1", "pgrep --exact glusterfs") == client
     has_three_equal_copies(site)
     assert "No finding." in site.run("audit")
