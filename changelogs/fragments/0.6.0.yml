@@ -4,7 +4,7 @@
 release_summary: |
   To upgrade, make a backup, and then:
 
-  1. In a firewall of your own, let pings, UDP 852, TCP and UDP 854, TCP 8850 and TCP 24099 pass between the hosts.
+  1. In a firewall of your own, let pings, UDP 336, TCP and UDP 337, TCP 8850 and TCP 24099 pass between the hosts.
   2. Behind a CDN, list it in ``nginx_trusted_proxies``. Otherwise its headers are dropped, and its visitors share the
      new limit on logins.
   3. Run ``site`` with all hosts up. It restarts the database's members, Apache and workers in turn, while the site

@@ -2,7 +2,7 @@
 major_changes:
   - Where the database or storage is replicated, a host with a failing disk, a bad link, no memory, or a mount or PHP
     pool that hangs is put into quarantine, and returns by itself. If you have a firewall of your own, let pings and UDP
-    port 852 pass between the hosts. ``ha_web_quarantine`` turns it off. See ``docs/sick-hosts.md``.
+    port 336 pass between the hosts. ``ha_web_quarantine`` turns it off. See ``docs/sick-hosts.md``.
 minor_changes:
   - "``rehearse_failover`` rehearses a lossy link with ``rehearse_kill=loss``."
 bugfixes:

@@ -9,8 +9,8 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
-# Only root sends from it.
-PORT = 852
+# Only root sends from it. NFS clients take ports from 512 to 1023 at random, so it lies below.
+PORT = 336
 RUN = "/run/ha-web-quarantine"
 STANDING = f"{RUN}/standing.json"
 FIGURES = f"{RUN}/quarantine.prom"

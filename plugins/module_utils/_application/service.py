@@ -4,8 +4,8 @@
 
 from __future__ import annotations
 
-# TCP for releases, UDP for heartbeats.
-PORT = 854
+# TCP for releases, UDP for heartbeats. NFS clients take ports from 512 to 1023 at random, so it lies below.
+PORT = 337
 SETTINGS = "/etc/ha-web-releases/settings.json"
 # Also in the kind wordpress.
 SOCKET = "/run/ha-web-releases/dashboard.sock"

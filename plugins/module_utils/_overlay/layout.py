@@ -10,8 +10,8 @@ SETTINGS = "/etc/ha-web/overlay.conf"
 KEYS = "/etc/wireguard/ha-web"
 # Not 4789: VXLAN devices with other options cannot share a port, and container networks have that one.
 VXLAN_PORT = 8852
-# Only root sends from it.
-HEARTBEAT_PORT = 851
+# Only root sends from it. NFS clients take ports from 512 to 1023 at random, so it lies below.
+HEARTBEAT_PORT = 335
 WIREGUARD_OVERHEAD, VXLAN_OVERHEAD = 60, 50
 # Of packets in WireGuard, which pads them to 16 bytes: for paths with an MTU from 1280 to 1500.
 PACKET_SIZES = range(1216, 1441, 16)

@@ -6,6 +6,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ansible_collections.lvs.ha_web.plugins.module_utils._quarantine import PORT
+
 from ...quarantine.model import DATABASE, DIRECTORS, HARMS, STORAGE, WEB
 from ..view import latest
 from .model import Finding, Situation
@@ -37,7 +39,7 @@ def find(situation: Situation) -> Iterator[Finding]:
         yield _quarantined(host, [one[1:] for one in out if one[0] == host])
     for (host,) in told("unheard"):
         text = f"{host} sends no heartbeats: a sick host may stay in service."
-        remedy = f"Look at the unit {_UNIT} on {host}, and let UDP port 852 pass between the hosts."
+        remedy = f"Look at the unit {_UNIT} on {host}, and let UDP port {PORT} pass between the hosts."
         alerts = [{"code": "stale", "node": host, "unit": _UNIT}]
         yield Finding("warning", "quarantine_unheard", text, remedy, [host], alerts)
 
