@@ -10,3 +10,5 @@ bugfixes:
     ``site`` has refilled it. Snapshots from before this release are not recognised.
   - A cut link between two members gave the database two writers, and a member that returned over it could stop the
     others.
+  - glusterfs role - After a brick was added, a host's self-heal daemon could drop a volume unnoticed. It is now
+    restarted.

@@ -155,17 +155,24 @@ def test_brick_that_has_crashed_starts_again(site: EditedSite) -> None:
     has_three_equal_copies(site)
 
 
-def test_self_heal_daemon_that_has_crashed_starts_again(site: EditedSite) -> None:
-    def heals_both_volumes(host: str, killed: set[str]) -> bool:
+@pytest.mark.parametrize(
+    "fault",
+    [f"pkill -KILL {HEALER}", "cd /run/gluster/shd/ha-web-shared && cp *.pid copy && mv copy *.pid"],
+    ids=["crashed", "stale PID file"],
+)
+def test_self_heal_daemon_starts_again(site: EditedSite, fault: str) -> None:
+    """A daemon that drops a volume may leave a PID file which it does not have open."""
+
+    def heals_both_volumes(host: str, former: set[str]) -> bool:
         """A start acts on all hosts, so one that is still under way would do the next watcher's work."""
         pids = site.cluster.run(host, "pgrep --exact gluster >/dev/null || cat /run/gluster/shd/*/*.pid; true").split()
         running = site.cluster.run(host, f"pgrep {HEALER}; true").split()
-        return len(pids) == 2 and set(pids) <= set(running) - killed
+        return len(pids) == 2 and set(pids) <= set(running) - former
 
     with unnoticed(site):
         for host in ("store1", "store2"):
-            killed = set(site.cluster.run(host, f"pgrep {HEALER} && pkill -KILL {HEALER}").split())
-            wait_for("a new daemon", partial(heals_both_volumes, host, killed), 120, every=1)
+            former = set(site.cluster.run(host, f"pgrep {HEALER} && {fault}").split())
+            wait_for("a new daemon", partial(heals_both_volumes, host, former), 120, every=1)
     has_three_equal_copies(site)
 
 

@@ -12,6 +12,7 @@ import glob
 import json
 import os
 import re
+import signal
 import socket
 import subprocess
 import threading
@@ -92,6 +93,20 @@ def brick_pids(volume: str = "*") -> set[int]:
     return running(f"vols/{volume}", b"--brick-name")
 
 
+def healer_pids(volume: str) -> set[int]:
+    return running(f"shd/{volume}", b"glustershd")
+
+
+def has_healer(volume: str) -> bool:
+    """One daemon heals all volumes, and may drop one whose bricks change. It then closes a PID file, which may stay."""
+    for pid in healer_pids(volume):
+        for descriptor in glob.glob(f"/proc/{pid}/fd/*"):
+            with suppress(OSError):
+                if os.readlink(descriptor) == f"/run/gluster/shd/{volume}/{volume}-shd.pid":
+                    return True
+    return False
+
+
 class Volume:
     def __init__(self, folder: Path) -> None:
         self._folder, self._name = folder, folder.name
@@ -107,8 +122,7 @@ class Volume:
         brick = Path(pairs(next(self._folder.glob(f"bricks/{address}:*")))["path"])
         up = bool(brick_pids(self._name))
         self._keep_running(_BRICK, up or info["status"] != "1" or not (brick / ".glusterfs").is_dir())
-        # One daemon heals all volumes. It may drop one whose brick is replaced, and then has no PID file for it.
-        heals = info.get("count") == "1" or bool(running(f"shd/{self._name}", b"glustershd"))
+        heals = info.get("count") == "1" or has_healer(self._name)
         self._keep_running(_HEALER, heals or not up or info.get("cluster.self-heal-daemon", "").lower() in _OFF)
         self._follow_healing(pending(brick))
         disk = os.statvfs(brick if brick.exists() else brick.parent)
@@ -133,6 +147,10 @@ class Volume:
             units = ["glusterd", "ha-web-glusterfs-bricks"]
             if not any(subprocess.call(["systemctl", "is-active", "--quiet", unit]) for unit in units):
                 print(f"<4>The {part} of {self._name} does not run. Starting it.", flush=True)
+                # A daemon that has lost its PID file would not open the new one.
+                for pid in healer_pids(self._name) if part == _HEALER else ():
+                    with suppress(ProcessLookupError):
+                        os.kill(pid, signal.SIGKILL)
                 self._starting = self._gluster("start", self._name, "force")
 
     def _follow_healing(self, files: set[str]) -> None:
