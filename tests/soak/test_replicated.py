@@ -27,6 +27,7 @@ BRICK = f"{BRICKS}/ha-web-shared"
 REINSTALL = "apt-get install --reinstall --yes --quiet glusterfs-server glusterfs-common"
 PIDS = "pgrep --exact glusterfsd"
 HEALER = "--full '^/usr/sbin/glusterfs .*glustershd'"
+OPEN_PID_FILES = "for one in /run/gluster/shd/*/*.pid; do find /proc/$(cat $one)/fd -lname $one -print -quit; done"
 
 
 @pytest.fixture(scope="module")
@@ -163,15 +164,14 @@ def test_brick_that_has_crashed_starts_again(site: EditedSite) -> None:
 def test_self_heal_daemon_starts_again(site: EditedSite, fault: str) -> None:
     """A daemon that drops a volume may leave a PID file which it does not have open."""
 
-    def heals_both_volumes(host: str, former: set[str]) -> bool:
+    def heals_both_volumes(host: str, former: str) -> bool:
         """A start acts on all hosts, so one that is still under way would do the next watcher's work."""
-        pids = site.cluster.run(host, "pgrep --exact gluster >/dev/null || cat /run/gluster/shd/*/*.pid; true").split()
-        running = site.cluster.run(host, f"pgrep {HEALER}; true").split()
-        return len(pids) == 2 and set(pids) <= set(running) - former
+        held = site.cluster.run(host, f"pgrep --exact gluster >/dev/null || {OPEN_PID_FILES}; true").split()
+        return len(held) == 2 and not any(one.startswith(f"/proc/{former}/") for one in held)
 
     with unnoticed(site):
         for host in ("store1", "store2"):
-            former = set(site.cluster.run(host, f"pgrep {HEALER} && {fault}").split())
+            former = site.cluster.run(host, f"cat /run/gluster/shd/ha-web-shared/*.pid && {fault}").strip()
             wait_for("a new daemon", partial(heals_both_volumes, host, former), 120, every=1)
     has_three_equal_copies(site)
 
