@@ -64,6 +64,9 @@ table ip provider {{
         tcp dport 22 tcp flags syn tcp option maxseg size set {MTU - 40}
     }}
     chain cut {{ type filter hook forward priority 0; }}
+    set paused {{ type ifname; flags timeout; }}
+    chain from_paused {{ type filter hook prerouting priority 0; iifname @paused drop; }}
+    chain to_paused {{ type filter hook postrouting priority 0; oifname @paused drop; }}
 }}"""
 
 
@@ -191,6 +194,11 @@ class Provider:
             yield self._cluster.command_at(ROUTER, f"nft 'add rule provider cut iifname . oifname {{ {pairs} }} drop'")
         finally:
             self.run("nft flush chain provider cut")
+
+    def pause(self, host: str, seconds: float) -> float:
+        """Drop a host's packets, and return when that began. The kernel ends it on time, however busy the lab is."""
+        element = f'"{host}" timeout {seconds * 1000:.0f}ms'
+        return self._cluster.command_at(ROUTER, f"nft 'add element provider paused {{ {element} }}'")
 
 
 def prepare(cluster: Cluster) -> None:

@@ -5,15 +5,20 @@
 from concurrent.futures import ThreadPoolExecutor
 
 from lab import playbook
-from lab.faults.hosts import wait_until_whole
+from lab.faults.hosts import now, wait_until_whole
 from lab.in_nodes.provider_api import TOKEN
-from lab.measure import status
+from lab.measure import quarantine, status
 from lab.provider import FLOATING, PUBLIC, visit
 from lab.report import wait_for
 
 
 def codes(seen):
     return {one["code"] for one in seen["faults"]}
+
+
+def quarantines_after(cluster, at):
+    wait_for("the time in which a bad link is found", lambda: now(cluster) > at + 8, 30, every=1)
+    return quarantine.log(cluster, "host2", at)
 
 
 def test_token_and_key_are_roots_alone(cluster):
@@ -56,14 +61,17 @@ def test_changes_at_the_provider_are_repaired(cluster, provider):
 def test_pause_and_restart_move_nothing(cluster, provider):
     moves, since = provider.api()["moves"], cluster.command_at("host1", "systemctl restart ha-web-floating-address")
     cluster.run("host1", "ha-web floating-address arrive")
-    provider.run(
-        "tc qdisc add dev host1 root netem loss 100%; ip rule add iif host1 blackhole; sleep 1.5"
-        "; ip rule delete iif host1; tc qdisc delete dev host1 root"
-    )
+    at = provider.pause("host1", 1.5)
     assert len(visit(cluster, FLOATING, times=30)) == 30
+    assert quarantines_after(cluster, at) == []
     assert provider.api()["moves"] == moves
     said = cluster.run("host2", f"journalctl --since=@{since:.0f} --unit=keepalived --unit=mariadb")
     assert [one for one in ("MASTER", "Removing service", "New COMPONENT") if one in said] == []
+
+
+def test_longer_pause_is_no_sickness(cluster, provider):
+    at = provider.pause("host3", 2.2)
+    assert quarantines_after(cluster, at) == []
 
 
 def test_failing_api_is_a_finding_and_no_failover(cluster, provider):

@@ -23,6 +23,8 @@ FAST = 0.001
         ([0.1], "delays packets"),
         ([inf] + [FAST] * 9, "loses large packets"),
         ([inf] * 25 + [FAST] * 50, "comes and goes"),
+        ([inf] * 12 + [FAST] * 12, "loses packets"),
+        ([inf] * 12 + [FAST], "loses packets"),
     ],
 )
 def test_link(trips, words):
@@ -31,6 +33,14 @@ def test_link(trips, words):
         link.add(trip, not number % 10, number / 10)
         symptom = link.symptom(True, number / 10)
     assert (symptom.words, symptom.level >= 1) == (words, bool(words))
+
+
+@pytest.mark.parametrize("tenths", [5, 10, 15, 20, 25, 30])
+def test_two_pauses_are_no_bad_link(tenths):
+    link = Link()
+    for number, trip in enumerate([FAST] * 100 + ([inf] * tenths + [FAST] * 70) * 2):
+        link.add(trip, not number % 10, number / 10)
+        assert link.symptom(True, number / 10).level == 0
 
 
 def test_host_that_dies_and_returns_has_no_bad_link():

@@ -21,6 +21,8 @@ _PATIENCE, _WINDOW, _SILENT = 4, 20, 15
 _LARGE_EVERY, _LARGEST = 10, 1500
 _LOSS, _DELAY_S = 0.1, 0.05
 _FLAPPING_S = 20
+# So many pings lost in a row are a pause, as virtual machines make them, unless the last one is more recent than this.
+_PAUSE, _PAUSES_APART_S = range(8, 35), 5
 _ECHO = struct.Struct("!BBHHH")
 _SO_TIMESTAMP, _IP_MTU, _SOL_RAW, _ICMP_FILTER = 29, 14, 255, 1
 
@@ -33,7 +35,7 @@ class Link:
         self._gauge = Gauge(0)
         self._best_s, self._large_worked = inf, False
         self.lost = self._large_lost = 0
-        self._returned_at, self._flapped_at = (-inf, -inf), -inf
+        self._returned_at, self._flapped_at, self._paused_at = (-inf, -inf), -inf, -inf
 
     @property
     def known(self) -> bool:
@@ -52,6 +54,8 @@ class Link:
         if self.silent and self.known and trip_s < inf:
             self._flapped_at = now if now - self._returned_at[0] < 2 * _FLAPPING_S else self._flapped_at
             self._returned_at = self._returned_at[1], now
+        if self.lost in _PAUSE and trip_s < inf:
+            self._end_pause(now)
         self._best_s = min(self._best_s, trip_s)
         self.lost = self.lost + 1 if trip_s == inf else 0
         self._trips.append(trip_s)
@@ -62,6 +66,12 @@ class Link:
             self._trips.clear()
             self._gauge = self._gauge if self._flaps(now) else Gauge(now)
         return self._gauge.add(self._reading(now), now)
+
+    def _end_pause(self, now: float) -> None:
+        """In the window its pings would count as loss for two seconds more, which is long enough for a quarantine."""
+        while now - self._paused_at > _PAUSES_APART_S and self._trips and self._trips[-1] == inf:
+            self._trips.pop()
+        self._paused_at = now
 
     def _flaps(self, now: float) -> bool:
         return now - self._flapped_at < _FLAPPING_S
