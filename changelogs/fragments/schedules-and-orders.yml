@@ -10,6 +10,7 @@ minor_changes:
     not there, of a schedule that is over, and of groups that are named almost like ours.
   - The upgrade stops running workers once, within their ``stop_timeout``, and starts them again.
 bugfixes:
+  - The last lines of a worker that is stopped reach the journal.
   - Orders succeed at a CA that also offers ``dns-persist-01``, or that needs up to five minutes.
   - A name that has no certificate and keeps failing is ordered once a day, so Let's Encrypt does not pause it.
   - Schedules in systemd's form that never come, such as ``*-02-30``, or that systemd does not take, such as

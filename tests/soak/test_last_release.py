@@ -16,8 +16,9 @@ HABITS = Habits(NAME, "private", {"download": 4, "session": 4, "post": 60})
 # With the new command and the old units; with a drained server; between a member's settings and its restart.
 KILLED_AT = ("Open the declared ports", "Reload the daemons", "Restart MariaDB")
 # It is in a job nearly all the time, and finishes that one when it is told to stop. The signal ends its sleep too.
-JOBS = "trap stop=1 TERM; until test $stop; do echo job begun; sleep 5 || true; echo job ended; done"
-LOGGED = "journalctl --unit='ha-web-worker@*' --output=cat | grep ^job"
+# 0.5.0 can lose a worker's last lines on their way to the journal.
+LOG = "/var/tmp/lab-jobs"
+JOBS = f"trap stop=1 TERM; until test $stop; do echo job begun; sleep 5 || true; echo job ended; done >>{LOG}"
 PROGRAMS = "ls -d /usr/lib/ha-web/* /usr/lib/ha-web-* /usr/local/lib/ha-web/* 2>/dev/null; true"
 
 
@@ -42,7 +43,7 @@ def test_upgrade_fails_no_request(killed_at):
         status.wait_until(cluster, "host1", "no fault", lambda seen: not seen["faults"])
         assert [len(cluster.run(host, PROGRAMS).split()) for host in cluster.web] == [1, 1, 1]
         for host in cluster.web:
-            jobs = cluster.run(host, LOGGED)
+            jobs = cluster.run(host, f"cat {LOG}")
             assert "job ended" in jobs
             assert "job begun\njob begun" not in jobs
         assert "No finding." in site.run("audit")

@@ -75,6 +75,7 @@ class Process:
         if not self.has_ended(seconds):
             self._signal(signal.SIGKILL)
             self.has_ended(5)
+        self._reader.join(2)
 
     def problem(self) -> str:
         """Return how it has failed; nothing where it has not."""
