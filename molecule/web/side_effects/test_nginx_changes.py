@@ -142,7 +142,7 @@ def test_what_is_taken_back_is_gone(cluster: Cluster) -> None:
 def test_server_that_fails_its_checks_afterwards_stays_out(cluster: Cluster) -> None:
     """A rule turns the directors away, which no check on the server sees. The run ends at that server."""
     wrong: dict[str, Any] = {
-        "nginx_sites": [{**OWN, "raw": ["if ($remote_addr != 127.0.0.1) { return 503; }"]}],
+        "nginx_sites": [{**OWN, "health": False, "raw": ["if ($remote_addr != 127.0.0.1) { return 503; }"]}],
         "nginx_pools": [],
         "restore_timeout": 10,
         "ha_web_reload_in_turn": True,
