@@ -1212,3 +1212,381 @@ releases:
         name: scheduler
         namespace: null
     release_date: '2027-01-01'
+  0.6.0:
+    changes:
+      breaking_changes:
+      - A backup needs room for its largest dump in ``/var/lib/ha-web-backup``. A
+        restore or an import needs room for the new tables beside the present ones
+        on all members.
+      - A playbook stops at an extra variable that it would ignore and that suggests
+        another target or direction. ``uninstall -e node=web2`` addressed all hosts,
+        and ``deploy -e rollback=true`` deployed forwards. If a variable of your own
+        is refused, list its name in ``ha_web_own_variables``.
+      - An import is refused if MariaDB would cut, change or leave out a value of
+        the dump.
+      - An import refuses ``CALL``, ``EXECUTE`` and ``LOAD DATA``, and a dump that
+        alters a table of more than 8 MiB after its rows, other than by adding keys.
+      - Hosts answer each other's ``ha-web status`` at TCP port 8850. Allow that in
+        a firewall of your own, or set ``ha_web_status_port`` to 0.
+      - If a site behind a CDN reads headers such as ``CF-Connecting-IP`` or ``CF-Visitor``,
+        list the CDN in ``nginx_trusted_proxies``.
+      - The nodes' programs have moved to ``/usr/lib/ha-web``. Units, commands and
+        metrics keep their names. The first run of ``site`` restarts the database's
+        members in turn.
+      - To go on serving a dump, or HTML from a folder of uploads, list its path in
+        ``published`` of the application or the virtual host.
+      - '``ha_web_mail_relay: NAME:587`` and ``NAME:465`` now use TLS, and install
+        Postfix. For a relay that has no TLS at that port, write its address in place
+        of its name.'
+      - glusterfs - ``site`` refuses to create an empty volume for a share that seems
+        to have had files, as when all hosts of replicated storage were installed
+        anew. A first deployment needs an answer from every host for that. To begin
+        empty, add ``-e glusterfs_new_shares=true``.
+      - nfs - A share that moves to replicated storage while its old server is gone
+        needs ``-e nfs_copy=false``.
+      bugfixes:
+      - A cut link between two members gave the database two writers, and a member
+        that returned over it could stop the others.
+      - A first release whose ``.user.ini`` loads a script of another host is refused.
+        It went live with status 500.
+      - A host that was restored from a snapshot served old files, and brought deleted
+        ones back. It now stays out until ``site`` has refilled it. Snapshots from
+        before this release are not recognised.
+      - A name that has no certificate and keeps failing is ordered once a day, so
+        Let's Encrypt does not pause it.
+      - A new connection to the database no longer fails with ``No route to host``
+        while the writer stops, on hosts that forward packets.
+      - A path in ``hold`` also holds the pages that a front controller answers.
+      - A restore or an import loads its dump into a staging database, and replaces
+        nothing unless all of it loads. Before, a row of 9 MB or a wide table passed
+        verification, and the restore left no table. That now uses the same loader,
+        Galera and the members' settings.
+      - A slow repository no longer stops the cluster's writes when a table is altered
+        during a backup.
+      - A view that calls a function, or whose table is gone, no longer stops a backup.
+        Broken views and tables that are not InnoDB are findings of the monitor and
+        the audit, and the alert ``HaWebBackupIncomplete``.
+      - After the monitor or another role had been removed, a web server that lost
+        its storage could stay in the pool.
+      - All hosts get ``logrotate``, whose timer no longer waits for a reboot. Logs
+        grew without end on minimal installations.
+      - All servers requested the pages of ``warm`` at once, so a plugin could migrate
+        the database several times. One server now goes first, and a refused release
+        says that the database may have changed.
+      - An import loads in small transactions, adds keys before the rows, and leaves
+        out settings that would get a member voted out.
+      - An import no longer damages characters. It repairs what PowerShell has garbled,
+        keeps emoji under ``SET NAMES utf8``, and refuses a dump that an editor has
+        saved as ANSI.
+      - An import refuses dumps of UpdraftPlus, WP Migrate, Adminer, Duplicator, Navicat
+        and mysqlpump that lack their ending.
+      - Audit and backups no longer complain of ``MEMORY`` tables, such as that of
+        Wordfence.
+      - Cron and the upgrade of the database reach all sites of a WordPress network,
+        not only the first.
+      - Downloads from PHP keep their ``Content-Length``, so that clients notice one
+        that is cut short.
+      - From its next restart, Apache no longer logs each ignored directive of an
+        ``.htaccess`` for each request.
+      - Health checks get the processor before pages, so that overload does not eject
+        servers. nginx runs with the nice value -5; PHP's pools, tasks and workers
+        with 5.
+      - Large uploads of WordPress to replicated storage could time out, because PHP
+        wrote them 8 KiB at a time.
+      - MySQL 8's collations become MariaDB's ``uca1400_nopad`` ones, so values that
+        differ in a blank at the end stay different.
+      - On a busy host PHP-FPM killed and replaced idle workers without end. ``max_spare_servers``
+        of a pool now defaults to its ``max_children``, so workers that a peak has
+        started keep their memory.
+      - Orders succeed at a CA that also offers ``dns-persist-01``, or that needs
+        up to five minutes.
+      - PHP greets the relay with a full name, gives it the address of ``From`` as
+        the envelope's sender, and waits for it for at most 15 s.
+      - Removing a web server no longer breaks the views and triggers that were created
+        from it. Its account is locked instead of dropped.
+      - Requests for which Apache has no worker wait in a queue. They got 502, as
+        did parts of a large gallery.
+      - Restores keep the definers of views, triggers and routines, views that select
+        from other databases, and the history of system-versioned tables. After an
+        import the application can alter its views.
+      - Schedules in systemd's form that never come, such as ``*-02-30``, or that
+        systemd does not take, such as ``Sun..Thu``, are refused before anything changes.
+        Remove or correct such a task.
+      - Server-sent events from PHP arrive while the script runs.
+      - Simultaneous first uploads of a month succeed in WordPress, which gets the
+        must-use plugin "Shared uploads". On replicated storage they could leave the
+        month's folder in split brain.
+      - Tasks and workers lost their mail despite ``ha_web_mail_relay``.
+      - The last lines of a worker that is stopped reach the journal.
+      - The summary promises no failover time for a lone host, or for hosts that seem
+        to be in different networks.
+      - WordPress showed empty pages after a release, if its theme was in a second
+        folder of themes. Options that have the path of a release are now read with
+        that of the running one.
+      - backup - A backup that a reboot or its time-out stops unlocks the repository,
+        if that answers within 5 s. The next one waited for 30 minutes.
+      - backup - After damaged data had been found, the next backups succeeded and
+        were unreadable too. They now fail until the repository is repaired.
+      - backup - Snapshots of failed attempts are removed, so they are not restic's
+        ``latest``.
+      - backup - With restic 0.18 an S3 bucket that does not exist is created, as
+        with 0.14.
+      - glusterfs role - After a brick was added, a host's self-heal daemon could
+        drop a volume unnoticed. It is now restarted.
+      - mariadb - With ``mariadb.socket`` enabled, members waited for each other after
+        all had been off. ``site`` now masks it and ``mariadb-extra.socket``, without
+        a restart.
+      - monitor role - a host renews its self-signed certificate without a run of
+        ``site``. The hosts now know each other by their public keys.
+      - monitor role - mail greets its relay with a full name, also on a host that
+        has none.
+      major_changes:
+      - A web server that has missed a release or a switch of maintenance fetches
+        it from another, and returns to the pool by itself. If you have a firewall
+        of your own, let TCP and UDP port 337 pass between the web servers.
+      - Every host has the command ``ha-web``. ``ha-web status`` shows the cluster
+        and its faults, and ``ha-web logs`` the logs of an application or a tier.
+        The playbooks ``status`` and ``logs`` do that from the controller.
+      - The cluster runs on rented hosts. ``ha_web_overlay`` connects them by WireGuard
+        and makes each director an entrance, and ``ha_web_floating_address`` moves
+        an address at Hetzner Cloud, DigitalOcean, AWS, or by hooks. No real provider
+        has been tried. See ``docs/rented-hosts.md``.
+      - Where the database or storage is replicated, a host with a failing disk, a
+        bad link, no memory, or a mount or PHP pool that hangs is put into quarantine,
+        and returns by itself. If you have a firewall of your own, let pings and UDP
+        port 336 pass between the hosts. ``ha_web_quarantine`` turns it off. See ``docs/sick-hosts.md``.
+      - With ``dashboard_installs``, WordPress installs and updates plugins, themes,
+        languages and itself from its dashboard, by WP-CLI and automatically. Each
+        change is a release, which ``deploy`` keeps. See ``docs/dashboard.md``.
+      - With ``ha_web_update_window`` the hosts install Debian's updates and reboot,
+        one at a time and without a controller. Without it, pending security updates
+        and reboots are findings. See ``docs/updates.md``.
+      - nginx serves an application's public uploads from the host's own brick, or
+        from a cache. A file that is overwritten, deleted or newly protected can be
+        served for up to 5 s more. ``fast_uploads`` turns this off, or on in spite
+        of ``allow_override``. If you filter packets yourself, open TCP port 24099
+        between the hosts of replicated storage.
+      minor_changes:
+      - A kind can build on another by ``based_on`` and ``moved``. In ``files`` and
+        ``links``, ``null`` takes away one of the kind's.
+      - A release is refused if a page of ``warm`` is empty or breaks off, and was
+        whole before.
+      - A restore keeps an application's secrets if they were renewed after the backup.
+      - An application's ``build`` runs Composer, npm or any command once for a git
+        source. It runs on the controller under bubblewrap, with ``build_env`` and
+        without the operator's files, keys and environment.
+      - An application's new command ``log_out`` ends its logins in that playbook.
+      - An edit in WordPress purges the page cache of all servers. Other applications
+        touch ``${HA_WEB_PURGE}``.
+      - An import takes dumps that are packed with zstd, sequences, MyISAM's grouped
+        counters, more of MySQL 8's syntax, triggers and views that name the former
+        database, and harmless messages of mysqldump. Its report says what was converted
+        or left out.
+      - Apache has 300 threads in one process, of which a third is kept for shared
+        files. The first run of ``site`` restarts it on each drained server, and mounts
+        uploads on GlusterFS anew.
+      - Apache's error log names the site.
+      - Applications and kinds can have ``rewrites``, and patterns such as ``*.yml``
+        in ``private``.
+      - Applications may call ``opcache_invalidate()`` and OPcache's other functions
+        while all pools have one user. ``opcache_api`` allows or forbids it for one.
+        The memory for interned strings grows with the OPcache.
+      - Every playbook checks its arguments before it contacts a host. ``docs/playbooks.md``
+        lists them. Lists may be written with commas or as JSON, and all switches
+        take the same words for true and false.
+      - Hosts without a time service get ``systemd-timesyncd``, unless they are containers.
+        ``HaWebClockWrong`` and ``ha-web status`` also report a clock that is not
+        synchronised.
+      - In ``files`` and ``settings``, ``${HA_WEB_HOST}`` is the host of ``url``.
+      - International host names are converted to their ``xn--`` form.
+      - Members of the database have ``max_allowed_packet`` 64M and ``innodb_strict_mode``
+        off. The first run of ``site`` restarts them one at a time. Run it before
+        you restore or import.
+      - New kinds of applications are ``bedrock``, ``wordpress-multisite`` and ``drupal``.
+      - PHP's command line, and so tasks and workers, has ``php_settings`` except
+        those that limit a request, APCu, and a database timeout of an hour. ``php_cli_settings``
+        overrides them. A running worker gets them at its next start.
+      - PHP's sessions can be kept in the cluster's database, with the ``store`` of
+        ``php_sessions``.
+      - PHP's workers, OPcache and MariaDB's connections are sized by host and applications.
+        Hosts with little memory get fewer than 16 workers unless you set ``max_children``.
+        The monitor reports a full OPcache.
+      - Prometheus scrapes and evaluates every 15 s, which leaves more processor time
+        to the site. Alerts come up to 10 s later, and 20 s those about flapping.
+      - Replicated storage can begin with one host, and grow to three.
+      - Schedules with a time zone follow cron when the clocks change. A fixed time
+        that is skipped runs at the change, and wildcards run in both of the repeated
+        hours. ``CRON_TZ=`` and ``*/60`` are accepted.
+      - Tasks, workers and commands of an application get ``HTTPS=on`` and the host
+        of its ``url``, and the PHP settings of its pool, except for the limits of
+        a request.
+      - The controller names what a source brings from another host that will not
+        work, also with ``--check``. For WordPress these are lost constants, drop-ins,
+        hosters' plugins, rules in ``.htaccess``, backups and plugins' folders.
+      - The database frees the locks of a client whose host has been silent for 15
+        s.
+      - The keys ``vary_headers`` and ``vary_cookies`` of an application give each
+        value a cached page of its own.
+      - The monitor warns of a task that loses planned times because its last run
+        does not end.
+      - The new playbooks ``rollback``, ``undrain`` and ``backup_restore`` do what
+        ``deploy -e back=true``, ``restore`` and ``backups`` still do. ``rollback
+        -e release=NAME`` returns to any release that is kept.
+      - The page cache ignores tracking cookies and campaign parameters, and PHP does
+        not see them in requests whose page could be stored. ``ignored_cookies`` and
+        ``ignored_parameters`` name more. Of many visitors who miss a page, one fetches
+        it.
+      - The playbook ``audit`` asks each host once about the files and units of all
+        roles, which makes it faster.
+      - The playbook ``releases`` lists the releases that the servers have kept.
+      - The playbook ``renew_secrets`` renews database passwords and the applications'
+        secrets while the site serves, and logs everybody out, as after a break-in.
+        Former secrets are kept for what was encrypted with them. See ``docs/break-in.md``.
+      - The playbook ``validate`` warns of private names at a public CA, of ACME without
+        port 80, of a source that is not there, of a schedule that is over, and of
+        groups that are named almost like ours.
+      - The playbooks ``run``, ``rolling_update`` and ``rehearse_failover`` take ``-e
+        node=NAME``.
+      - The search for ``.htaccess`` files also names what rewrite rules guard. With
+        the monitor it runs every five minutes, and raises the alert ``HaWebHtaccessIgnored``.
+      - The upgrade stops running workers once, within their ``stop_timeout``, and
+        starts them again.
+      - Where MariaDB has an AppArmor profile, the roles add their paths to ``/etc/apparmor.d/local/mariadbd``.
+      - WordPress' plugins can write ``wp-content/cache``, ``updraft``, ``wflogs``
+        and other usual folders, without a further share. They become links, and are
+        filled once with what the source has there. Those that an application names
+        itself stay as they are.
+      - '``ha_web_mail_relay`` takes a mapping with ``host``, ``user``, ``password``
+        and ``sender``. Pages, tasks, workers and alerts then send by TLS with a checked
+        certificate, through a queue on each host. A stuck queue is a finding, and
+        ``ha-web test-mail`` sends a test. See ``docs/mail.md``.'
+      - '``rehearse_failover`` rehearses a lossy link with ``rehearse_kill=loss``.'
+      - '``validate`` warns of an application that cannot send mail. ``ha_web_mail_relay:
+        false`` says that it need not.'
+      - 'applications - POSTs to the new key ``logins`` are limited, by default for
+        WordPress'' ``wp-login.php`` and ``xmlrpc.php`` and Drupal''s ``/user/login``.
+        An address may send 60 at once and then 20 a minute to each server, and gets
+        429 for more. At most ``nginx_login_connections`` run at once, and the others
+        wait. Behind a CDN, set ``nginx_trusted_proxies``. ``login_rate: false`` turns
+        this off.'
+      - backup - A web server with a healed copy of a replicated share backs that
+        up from its own disk, not through the mount.
+      - backup - Restores and verifications read whole packs, with far fewer requests.
+        Files pass through ``/var/lib/ha-web-backup``, where the largest must fit
+        with 512 MiB to spare.
+      - backup - ``ha-web-backup repair`` repairs a repository whose storage has lost
+        or changed data.
+      - firewall role - ``firewall_monitor_from`` says who may reach the monitor's
+        page.
+      - 'ha_web_applications - ``user: true`` gives an application a user of its own,
+        with its pool, sessions, shares and folders. ``site`` adds, changes or removes
+        it on a serving site. Once an application has one, only nginx, Apache and
+        root reach the sockets in ``/run/php``.'
+      - monitor role - ``monitor_mail`` takes ``user``, ``password``, ``tls`` and
+        ``ca``. A ``relay`` that has a name, and port 587 or 465, now needs TLS with
+        a valid certificate. ``validate`` warns if there is no relay.
+      - monitor role - ``monitor_webhook`` posts alerts to Slack, Mattermost, Discord,
+        ntfy or a receiver of JSON. ``monitor_heartbeat`` requests an outside URL
+        as long as visitors get their pages. ``ha-web test-alert`` tries them, and
+        mail.
+      - 'monitor role - faults that last are sent again, critical ones every four
+        hours and warnings daily. ``monitor_reminder: false`` turns that off.'
+      - monitor role - the first screen shows backups, certificates and updates, and
+        each host with its jobs.
+      - needrestart no longer restarts the cluster's daemons, and unattended-upgrades
+        neither upgrades them nor reboots. They could do so on all hosts at once.
+        Set ``ha_web_update_window``, or use ``rolling_update``.
+      - nginx knows the types of ``.mjs``, ``.webmanifest``, ``.ttf``, ``.vtt`` and
+        others, and compresses modules, WebAssembly and the scripts that Apache serves.
+      - php - after a change of PHP's version, ``rolling_update`` stops the former
+        PHP-FPM and removes the role's files from it. ``site`` refuses the change
+        while the former one runs.
+      - rolling_update - ``-e tier=all -e update_debian=13`` upgrades a serving cluster
+        from Debian 12 to 13, host by host. See ``docs/debian-13.md``.
+      - rolling_update playbook - ``tier=all`` takes each host once, ``update_all``
+        upgrades all packages, and ``update_reboot`` reboots.
+      - systemd restarts a watcher of the database, of storage or of a director that
+        hangs.
+      release_summary: "To upgrade, make a backup, and then:\n\n1. In a firewall of
+        your own, let pings, UDP 336, TCP and UDP 337, TCP 8850 and TCP 24099 pass
+        between the hosts.\n2. Behind a CDN, list it in ``nginx_trusted_proxies``.
+        Otherwise its headers are dropped, and its visitors share the\n   new limit
+        on logins.\n3. Run ``site`` with all hosts up. It restarts the database's
+        members, Apache and workers in turn, while the site\n   serves.\n4. Set ``ha_web_update_window``,
+        or update by ``rolling_update``: unattended-upgrades now leaves the cluster's
+        daemons\n   alone.\n\nThe porting guide below has what only some sites need.\n\nThis
+        release runs on rented hosts, installs plugins from WordPress' dashboard,
+        sends mail through a provider, updates\nitself, and takes sick hosts out.\n"
+      security_fixes:
+      - Caches serve an expired page only while the application fails. A withdrawn
+        page could stay for ever.
+      - Database dumps, archives of backups, copies of scripts and the folders of
+        backup plugins get 403 on all sites.
+      - In an application, the denials of an ``.htaccess`` hold in every folder below
+        the document root. Among uploads, rewrite rules that guard a folder close
+        it, and no ``.htaccess`` cancels the rules of the document root.
+      - Only ``nginx_trusted_proxies`` can send ``Forwarded``, ``X-Forwarded-Host``,
+        ``X-Original-URL``, ``CF-Connecting-IP`` and their like. A stranger could
+        put links of their own into cached pages.
+      - Uploaded HTML is a download, and scripts in uploaded SVG and XML do not run.
+      - With ``cache``, the kind ``wordpress`` obeys ``DONOTCACHEPAGE``, defines ``WP_CACHE``,
+        and stores no page under WooCommerce's geolocation or known plugins that restrict
+        access by address.
+      - application role - other users can no longer read ``local`` and ``writable``
+        folders, which hold logs and cached secrets. Apache reads the public ones
+        by its new group ``ha-web-httpd``, whose number 60999 must be free.
+      - mariadb - The packet filter let IPv6 through, on which MariaDB answers when
+        ``mariadb.socket`` has started it. It now drops IPv6. Run ``site``.
+      - nginx role - a request line with one site's name and a header ``Host`` with
+        another's reached the second site in Apache, past its settings in nginx.
+      - nginx role - its workers, which hold the keys of TLS, run as ``ha-web-nginx``
+        and no longer as PHP's ``www-data``. They keep the group ``www-data``. Give
+        that group access to files that they serve and that only the user ``www-data``
+        could read, and give ``ha-web-nginx`` the folders of caches that you declare
+        in ``raw``. The page cache begins empty in ``/var/cache/ha-web-nginx``; remove
+        ``/var/cache/nginx``.
+    fragments:
+    - 0.6.0.yml
+    - alerts.yml
+    - arguments.yml
+    - backups-of-files.yml
+    - builds-and-moves.yml
+    - busy-hosts.yml
+    - dashboard.yml
+    - debian-13.yml
+    - dumps.yml
+    - empty-shares-and-sockets.yml
+    - kinds.yml
+    - mail.yml
+    - private-files-and-pages.yml
+    - public.yml
+    - renew-secrets.yml
+    - rented-hosts.yml
+    - restores.yml
+    - schedules-and-orders.yml
+    - serving-real-sites.yml
+    - sick-hosts.yml
+    - status-and-logs.yml
+    - traffic.yml
+    - updates.yml
+    - users-of-applications.yml
+    - writer-moves.yml
+    objects:
+      role:
+      - description: Keep a provider's floating address on a director that works
+        name: floating_address
+        namespace: null
+      - description: Queue outgoing mail for a relay with TLS and a login
+        name: mail
+        namespace: null
+      - description: Connect rented hosts by WireGuard, and make each director an
+          entrance
+        name: overlay
+        namespace: null
+      - description: Take a sick or outdated host out of service
+        name: quarantine
+        namespace: null
+      - description: Let releases travel between web servers
+        name: releases
+        namespace: null
+    release_date: '2027-01-05'
