@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 namespace: lvs
 name: ha_web
-version: 0.6.0
+version: 0.7.0
 readme: README.md
 authors:
   - The lvs.ha_web authors

@@ -135,7 +135,7 @@ __monitor_role:
   groups: [prometheus]
 
 # That of the collection.
-__monitor_version: 0.6.0
+__monitor_version: 0.7.0
 
 # The hosts that serve the page, and those that run the service: all directors too.
 __monitor_pages: "{{ ha_web_topology.monitor.hosts }}"
