@@ -15,9 +15,9 @@ NAME = "blog.example.test"
 HABITS = Habits(NAME, "private", {"download": 4, "session": 4, "post": 60})
 # With the new command and the old units; with a drained server; between a member's settings and its restart.
 KILLED_AT = ("Open the declared ports", "Reload the daemons", "Restart MariaDB")
-# It is in a job nearly all the time, and finishes that one when it is told to stop. The signal ends its sleep too.
 # 0.5.0 can lose a worker's last lines on their way to the journal.
 LOG = "/var/tmp/lab-jobs"
+# It is in a job nearly all the time, and finishes that one when it is told to stop. The signal ends its sleep too.
 JOBS = f"trap stop=1 TERM; until test $stop; do echo job begun; sleep 5 || true; echo job ended; done >>{LOG}"
 PROGRAMS = "ls -d /usr/lib/ha-web/* /usr/lib/ha-web-* /usr/local/lib/ha-web/* 2>/dev/null; true"
 
