@@ -80,6 +80,9 @@ class Application:
     keep: int = 3
     # Patterns of the paths that its PHP may replace by a release; none without dashboard_installs.
     changeable: list[str] = field(default_factory=list)
+    # Of a WordPress: whether its minor releases go live by themselves, and the command that lists other updates.
+    security_releases: bool = False
+    list_updates: str = ""
     sessions: bool = False
     # The name of its database, and of its user there.
     database: str = ""

@@ -35,7 +35,7 @@ from pathlib import Path
 from typing import Any
 
 from .._atomic_write import flush, replace
-from . import account, changes, declared, gate, live, maintenance, page_cache, php, secret, store, turn
+from . import account, changes, declared, gate, live, maintenance, page_cache, php, secret, store, turn, wordpress
 from .commands import Commands
 from .disk import remove, run
 from .folders import Folders
@@ -85,6 +85,7 @@ class Node:
             "has": self.kept(),
             "changes": {name: changes.read(self._application.folder(name)).plain() for name in self._releases()},
             "dates": {name: self._record(name)["serial"] for name in self._releases()},
+            "wordpress": {name: wordpress.version(self._application, name) for name in self._releases()},
             "free": shutil.disk_usage(disk).free,
             "installed": self._installed.exists(),
             "restored": self._restored.read_text(encoding="utf-8") if self._restored.exists() else "",

@@ -27,7 +27,7 @@ KEYS = (
     *("private", "access", "htaccess", "extensions", "upload_size", "cache", "login_cookies", "uncached", "revalidate"),
     *("published", "vary_headers", "vary_cookies", "ignored_cookies", "ignored_parameters", "fast_uploads"),
     *("user", "uid", "tasks", "workers", "build", "build_env", "dashboard_installs", "rewrites", "opcache_api"),
-    *("logins", "login_rate", "login_burst", "login_exempt", "log_out"),
+    *("logins", "login_rate", "login_burst", "login_exempt", "log_out", "security_releases"),
 )
 _INSIDE = re.compile(r"((?!\.{1,2}/)[A-Za-z0-9_.-]+/)+")
 _PATH = re.compile(r"/[A-Za-z0-9_./-]*")
@@ -93,6 +93,8 @@ def _application(name: str, entry: Entry) -> Application:
         ref=entry.match("ref", _REF, "a branch, tag or commit", 'Write it in quotes: "1.10".'),
         **build.read(entry),
         changeable=_changeable(entry),
+        security_releases=_security_releases(entry, kind),
+        list_updates=_command(entry, "list_updates"),
         server_names=entry.words("server_names", SERVER_NAME, "a host name", "Write www.example.org."),
         public=public,
         front_controller=entry.match("front_controller", _PATH, "the path of a URL", "Write /index.php."),
@@ -176,7 +178,8 @@ def _configured(entry: Entry, one: Application, given: Mapping[str, Any]) -> App
     values = settings.read(entry, title, bool(one.database))
     if given.get("settings") and not any(settings.MARKER in text for text in one.files.values()):
         entry.problem("none of its files takes its settings.", f"Write {settings.MARKER} in one of files.")
-    files = settings.written(entry, one.files, values, secrets)
+    files = one.filled({"HA_WEB_SECURITY_RELEASES": str(one.security_releases).lower()}).files
+    files = settings.written(entry, files, values, secrets)
     told = {name: value for name, value in values.items() if isinstance(value, str)}
     return replace(
         one,
@@ -215,6 +218,15 @@ def _changeable(entry: Entry) -> list[str]:
             "its kind cannot install from a dashboard.", "Remove dashboard_installs, or write kind: wordpress."
         )
     return patterns
+
+
+def _security_releases(entry: Entry, kind: Mapping[str, Any]) -> bool:
+    wanted = entry.boolean("security_releases", False)
+    if wanted and not kind.get("list_updates"):
+        entry.problem("security_releases is for WordPress.", "Remove that key, or write kind: wordpress.")
+    elif wanted and not kind.get("security_releases"):
+        entry.problem("its kind leaves WordPress to Composer.", "Remove security_releases, and use composer update.")
+    return wanted
 
 
 def _urls(entry: Entry, key: str) -> list[str]:

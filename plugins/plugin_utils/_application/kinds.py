@@ -19,7 +19,10 @@ KINDS = Path(__file__).parents[3] / "roles/application/kinds"
 # Each has further keys, for an application that sets the key named.
 SECTIONS = {f"with_{key}": key for key in ("administrator", "cache", "dashboard_installs")}
 BASE_KEYS = ("based_on", "moved")
-OWN_KEYS = ("uploads", "beside_uploads", "installer", "setting_format", "not_undone", "after_renewal", "changeable")
+OWN_KEYS = (
+    *("uploads", "beside_uploads", "installer", "setting_format", "not_undone", "after_renewal", "changeable"),
+    "list_updates",
+)
 _FOLDERS = ("shared", "local", "writable", "shared_files")
 _PLACED = (*_FOLDERS, "files", "links")
 _PATHS = (

@@ -32,4 +32,5 @@ with_administrator:
       ${HA_WEB_SETTINGS}
 
 # Composer owns its code.
+security_releases: false
 with_dashboard_installs: null

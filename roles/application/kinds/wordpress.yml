@@ -38,6 +38,8 @@ once: &upgrade php .ha-web-wordpress.php upgrade
 # It asks for an update wherever the database has another version than the code, also a later one.
 once_back: *upgrade
 not_undone: WordPress before 6.8 cannot check the password of anybody who has logged in with 6.8 or later.
+security_releases: true
+list_updates: php .ha-web-wordpress.php updates
 log_out: php .ha-web-wordpress.php log-out
 after_renewal: >-
   Revoke the application passwords in its users' profiles. Plugins that encrypt with its salts, as for mail or second
@@ -77,7 +79,7 @@ with_administrator:
       <?php
       ${HA_WEB_SETTINGS}
       $table_prefix = TABLE_PREFIX;
-      // It does not update itself, so Site Health need not ask whether it could.
+      // The cluster updates it, so Site Health need not ask whether it could.
       $GLOBALS['wp_filter']['site_status_tests'][10][] = ['accepted_args' => 1, 'function' => function ($tests) {
           unset($tests['async']['background_updates'], $tests['direct']['update_temp_backup_writable']);
           return $tests;

@@ -1,7 +1,7 @@
 <?php
 // SPDX-License-Identifier: GPL-3.0-or-later
 // SPDX-FileCopyrightText: The lvs.ha_web authors
-// The commands of WordPress' kinds: install, install-network, upgrade, cron and log-out.
+// The commands of WordPress' kinds: install, install-network, upgrade, cron, log-out and updates.
 // WordPress must be loaded outside of functions, and once for each site of a network.
 namespace HaWeb;
 
@@ -71,6 +71,24 @@ function upgrade(): void
     is_multisite() && update_site_option('wpmu_upgrade_site', $wp_db_version);
 }
 
+// What WordPress has last heard of its plugins and themes. It is shown, and nothing is installed by it.
+function list_updates(): void
+{
+    $installed = [
+        'plugin' => array_map(fn ($one) => $one['Version'], get_plugins()),
+        'theme' => array_map(fn ($one) => $one->get('Version'), wp_get_themes()),
+    ];
+    foreach ($installed as $kind => $versions) {
+        foreach ((array) (get_site_transient("update_{$kind}s")->response ?? []) as $name => $offer) {
+            $new = (string) (((array) $offer)['new_version'] ?? '');
+            if (isset($versions[$name]) && version_compare($new, $versions[$name], '>')) {
+                echo "\nPENDING $kind ", rawurlencode(explode('/', $name)[0]), ' ', rawurlencode($new);
+            }
+        }
+    }
+    echo "\n";
+}
+
 // What the links of beside_uploads lead to. Commands run on one server: on GlusterFS two must not create one folder.
 function make_folders(): void
 {
@@ -112,7 +130,8 @@ function finish(string $command): void
     $loaded = function_exists('did_action') && did_action('wp_loaded');
     $good = $command === 'cron' ? $loaded : defined('HA_WEB_DONE');
     $loaded || print "\nWordPress has not loaded. Is it installed, and does its database answer?\n";
-    if (function_exists('did_action') && did_action('muplugins_loaded') && !getenv('HA_WEB_SITE')) {
+    $writes = $command !== 'updates' && !getenv('HA_WEB_SITE');
+    if ($writes && function_exists('did_action') && did_action('muplugins_loaded')) {
         make_folders();
         if (is_multisite() && !in_array($command, ['install', 'log-out'])) {
             $good = on_other_sites($command) && $good;
@@ -142,6 +161,8 @@ require HA_WEB_CORE . '/wp-load.php';
 require ABSPATH . 'wp-admin/includes/upgrade.php';
 if (HA_WEB_COMMAND === 'upgrade') {
     upgrade();
+} elseif (HA_WEB_COMMAND === 'updates') {
+    list_updates();
 } elseif (HA_WEB_COMMAND === 'log-out') {
     \WP_Session_Tokens::destroy_all_for_all_users();
 } else {
