@@ -139,6 +139,16 @@ groups:
         for: 15s
         labels: {severity: warning}
         annotations: *words
+      - alert: HaWebWordpressOutdated
+        expr: max without (text, remedy) (ha_web_finding{code="wordpress_outdated"})
+        for: 30s
+        labels: {severity: warning}
+        annotations: *words
+      - alert: HaWebWordpressUnknown
+        expr: max without (text, remedy) (ha_web_finding{code="wordpress_unknown"})
+        for: 30s
+        labels: {severity: warning}
+        annotations: *words
       - alert: HaWebMailQueueStuck
         expr: max without (text, remedy) (ha_web_finding{code="mail_queue_stuck"})
         for: 15s

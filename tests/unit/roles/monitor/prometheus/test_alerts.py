@@ -89,6 +89,8 @@ SITE_ALERTS = {
     "all fail": ["PagesFailing critical site=blog"],
     "maintenance": [],
     "open folder": ["HtaccessIgnored warning site=blog"],
+    "old WordPress": ["WordpressOutdated warning site=blog"],
+    "no way to wordpress.org": ["WordpressUnknown warning site=blog"],
     "half in maintenance": ["MaintenanceDiffers warning site=blog"],
 }
 TASK_ALERTS = {

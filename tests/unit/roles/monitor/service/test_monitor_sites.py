@@ -31,6 +31,11 @@ from unit.roles.monitor.service.test_monitor_state import FOUND, codes, told
 
 CLOSED = 'ha_web_maintenance{application="blog"} 1\n'
 OPEN = 'ha_web_htaccess_finding{site="blog",text="Open: /paid.",remedy="Close it."} 1\n'
+WORDPRESS = WEB + 'ha_web_wordpress_info{application="blog",version="6.8.1",unknown=""} 1\n'
+OUTDATED, UNASKED = (
+    WORDPRESS + f'ha_web_wordpress_finding{{application="blog",code="wordpress_{code}",text="It is so."}} 1\n'
+    for code in ("outdated", "unknown")
+)
 GONE = WEB.replace('www"} 1', 'www"} 0')
 WITHOUT_WEB2 = directors(*(one.but(checks={"web1": 1, "web2": 0}, weights={WEB_1: 1}) for one in (MASTER, BACKUP)))
 
@@ -56,6 +61,9 @@ VISITS = {
     "maintenance": (web(0, 9, text=WEB + CLOSED), web(text=WEB + CLOSED), "maintenance", []),
     "half in maintenance": (web(text=WEB + CLOSED), web(9), "differs", ["w maintenance_differs"]),
     "open folder": (web(9, text=WEB + OPEN), web(9, text=WEB + OPEN), "ok", ["w htaccess_ignored"]),
+    "old WordPress": (web(9, text=OUTDATED), web(9, text=WORDPRESS), "ok", ["w wordpress_outdated"]),
+    "no way to wordpress.org": (web(9, text=UNASKED), web(9, text=UNASKED), "ok", ["w wordpress_unknown"]),
+    "one server has a way": (web(9, text=UNASKED), web(9, text=WORDPRESS), "ok", []),
     "old figures": (web(0, 9, text=WEB.replace(str(NOW - 1), "1")), web(9), "ok", ["w sites_stale"]),
 }
 

@@ -25,6 +25,7 @@ from . import (
     shares,
     tasks,
     updates,
+    wordpress,
 )
 from .model import LEVELS, Finding, Situation
 
@@ -48,6 +49,7 @@ def findings(situation: Situation) -> list[Finding]:
         mail_queue,
         alerting,
         updates,
+        wordpress,
     )
     found = (one for subject in subjects for one in subject.find(situation))
     return sorted(updates.unplanned(situation, found), key=lambda one: LEVELS.index(one.level))
