@@ -78,7 +78,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, ReleaseError
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup import jobs, repository, restore, status
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.model import SETTINGS, BackupError, Settings
-from ansible_collections.lvs.ha_web.plugins.module_utils._backup.plan import Item, Plan, Request, plan
+from ansible_collections.lvs.ha_web.plugins.module_utils._backup.plan import Item, Plan, Request, plan, preview
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.restic import opened
 
 READING = ["look", "connect", "list", "find", "plan"]
@@ -119,8 +119,7 @@ def read(settings: Settings, given: Mapping[str, Any], check_mode: bool) -> dict
         restic.identity()
         found, request = repository.catalogue(restic), Request(**given["request"])
         if operation == "find":
-            backup = found.choose(request.backup)
-            return {"report": f"The backup {backup.title} has: {backup.contents}."}
+            return {"report": preview(restic, found, request)}
         made = plan(restic, found, request)
         return {"plan": asdict(made), "report": "\n".join(made.words)}
 

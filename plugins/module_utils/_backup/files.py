@@ -7,6 +7,7 @@ from __future__ import annotations
 import os
 import shutil
 import stat
+import time
 import uuid
 from collections import Counter
 from contextlib import ExitStack, suppress
@@ -114,7 +115,9 @@ def _create(folder: int, name: str, like: os.stat_result, content: Content, *, r
                 shutil.copyfileobj(content, file, _CHUNK)
                 file.flush()
                 _own(file.fileno(), like, like.st_mode)
-                os.utime(file.fileno(), ns=(like.st_mtime_ns, like.st_mtime_ns))
+                # nginx, browsers and PHP keep what they have cached of a file unless it has become newer.
+                changed = _after(folder, name) if replaces else like.st_mtime_ns
+                os.utime(file.fileno(), ns=(changed, changed))
         if replaces:
             os.replace(part, name, src_dir_fd=folder, dst_dir_fd=folder)
             return REPLACED
@@ -126,6 +129,13 @@ def _create(folder: int, name: str, like: os.stat_result, content: Content, *, r
         with suppress(FileNotFoundError):
             os.unlink(part, dir_fd=folder)
     return RESTORED
+
+
+def _after(folder: int, name: str) -> int:
+    """Return a time that is later than that of a file, also in whole seconds."""
+    with suppress(FileNotFoundError):
+        return max(time.time_ns(), os.lstat(name, dir_fd=folder).st_mtime_ns + 10**9)
+    return time.time_ns()
 
 
 def _own(handle: int, like: os.stat_result, mode: int) -> None:

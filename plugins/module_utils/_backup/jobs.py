@@ -9,8 +9,9 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 
-from . import damage, proof, repository, status
-from .catalogue import COMPLETE, DAMAGE, PROOF, Catalogue, tags
+from .._atomic_write import replace
+from . import damage, proof, repeat, repository, status
+from .catalogue import COMPLETE, DAMAGE, PARTIAL, PROOF, Catalogue, tags
 from .model import PLAYBOOK, REPAIR, BackupError, Settings, count, not_set_up
 from .restic import Restic, opened
 from .save import Saving
@@ -23,8 +24,11 @@ Say = Callable[[str], None]
 
 def back_up(settings: Settings, say: Say, planned: str = "") -> str:
     """Old backups are removed only after a complete new one."""
+    with suppress(OSError):
+        replace(str(settings.path("attempt")), str(int(time.time())))
     with _job(settings, "backup", planned) as (restic, site):
         if _done_by_another(restic, site, COMPLETE, planned):
+            settings.path("attempt").unlink(missing_ok=True)
             return "Another server has made this backup."
         _refuse_during_restore(settings)
         saving = Saving(restic, site, say)
@@ -54,7 +58,7 @@ def prove(settings: Settings, say: Say, planned: str = "") -> str:
 
 def _prove(restic: Restic, site: str, say: Say, planned: str = "") -> str:
     found = look(restic)
-    if not (backups := found.of(site, COMPLETE)):
+    if not (backups := found.of(site, COMPLETE, PARTIAL)):
         return "There is no backup to prove yet."
 
     def note(kind: str) -> None:
@@ -94,12 +98,12 @@ def _refuse_during_restore(settings: Settings) -> None:
 
 
 def refresh(settings: Settings) -> str:
-    """So that the monitor knows of the last backup also when the server that made it is off."""
+    """So that the monitor knows of the last backup also when the server that made it is off, and none stays missing."""
     with _recorded(settings, "repository"), opened(settings) as restic:
         restic.identity()
-        return (
-            f"The repository has {count(len(look(restic).of(site_of(settings), COMPLETE)), 'backup')} of this cluster."
-        )
+        found = look(restic)
+        said = f"The repository has {count(len(found.of(site_of(settings), COMPLETE)), 'backup')} of this cluster."
+        return said + " One is missing, and has been started." * repeat.start_if_due(restic, found)
 
 
 def prune(settings: Settings) -> str:
@@ -169,13 +173,16 @@ def _done_by_another(restic: Restic, site: str, kind: str, planned: str) -> bool
     """Without a database all servers are started. Each waits for its turn, and until nobody works in the repository."""
     if not planned or restic.settings.wait is None:
         return False
+    began = int(time.time())
     time.sleep(restic.settings.wait)
     # Between two snapshots a server holds no lock.
     quiet = 0 if restic.settings.wait else 2
-    while not any(one.tags.get("planned") == planned for one in repository.catalogue(restic).of(site, kind)):
+    # Servers that repeat a backup each have a planned time of their own.
+    while not any(
+        x.tags.get("planned") == planned or x.time > began for x in repository.catalogue(restic).of(site, kind)
+    ):
         if quiet >= 2:
             return False
         time.sleep(TURN_POLL_S)
-        restic.once("unlock")
-        quiet = 0 if restic.once("list", "locks", "--no-lock").output.strip() else quiet + 1
+        quiet = 0 if restic.is_in_use() else quiet + 1
     return True

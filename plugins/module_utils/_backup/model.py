@@ -93,6 +93,7 @@ class Settings:
 
         site        the name under which the cluster's backups are in the repository
         repository  the fingerprint of the last one that was found, written at that time
+        attempt     when this server has last begun a backup
         restoring   a restore has begun and not ended
         status      what the monitor is told
         """

@@ -12,7 +12,7 @@ from typing import Any
 
 from .._application import secret
 from .._application.model import is_below
-from . import database, shares
+from . import database, outlook, shares
 from .catalogue import Backup, Catalogue
 from .model import BackupError, count
 from .restic import Restic
@@ -58,40 +58,70 @@ class Plan:
 
 
 def plan(restic: Restic, found: Catalogue, request: Request) -> Plan:
+    own, part = restic.settings.read("site"), ""
     if request.database:
-        backup = found.choose(request.backup, f"database/{request.database}")
+        backup = found.choose(request.backup, part := f"database/{request.database}", own)
         made = Plan(backup.id, [], databases=[_database(restic, backup, request.database, request)])
     elif request.folder:
         share, below = _share_of(restic, found, request.folder)
-        backup = found.choose(request.backup, f"share/{share}")
+        backup = found.choose(request.backup, part := f"share/{share}", own)
         made = Plan(backup.id, [], folders=[_folder(restic, backup, share, below, request)])
     else:
-        backup = found.choose(request.backup)
+        backup = found.choose(request.backup, own=own)
         made = _site(restic, backup, request)
         made.words += _renewed_since(restic, found, backup, made)
-    made.words[:0] = [f"From the backup {backup.title}, of {backup.site}:", *_words(made)]
+    made.words[:0] = [outlook.source(backup, own), *_words(restic, backup, made)]
+    made.words += outlook.doubts(found, backup, part)
     made.words += [f"WARNING: {gap['text']}" for gap in backup.gaps if made.databases]
+    if not request.overwrite and (obstacle := next(_in_the_way(restic, backup, made), "")):
+        other = ", or name an empty one with -e restore_into=NAME" if request.database else ""
+        would = " ".join(" ".join(made.words).split())
+        raise BackupError(obstacle, f"{_OVERWRITE}{other}. {would}")
     return made
 
 
-def _words(made: Plan) -> Iterator[str]:
+def preview(restic: Restic, found: Catalogue, request: Request) -> str:
+    """Of the whole site, while there may be neither a database nor shares to look at."""
+    own = restic.settings.read("site")
+    backup = found.choose(request.backup, own=own)
+    dropped = f"It replaces what the cluster has of these, and DROPS what was written since {backup.date} UTC."
+    said = [outlook.source(backup, own), f"  {backup.contents}", *[dropped] * request.overwrite]
+    return "\n".join([*said, *outlook.doubts(found, backup, "")])
+
+
+def _words(restic: Restic, backup: Backup, made: Plan) -> Iterator[str]:
+    snapshots = {one.id: one for one in backup.parts.values()}
     for one in made.databases:
-        yield f"  the database {one.target}{', in place of its tables' if one.overwrite else ''}"
+        yield outlook.of_database(restic, snapshots[one.snapshot], one.target)
     for one in made.folders:
-        yield f"  the files that {one.target} lacks{', and those that differ' if one.overwrite else ''}"
+        if one.overwrite:
+            yield outlook.of_folder(restic, one.snapshot, one.path, one.target)
+        else:
+            yield f"  the files that {one.target} lacks"
     for name, release in made.releases.items():
-        yield f"  the application {name}, with its secrets and the release {release}"
+        live = restic.settings.live_release(name)
+        replaced = f", in place of {live}" if live not in ("", release) else ""
+        yield f"  the application {name}, with its secrets and the release {release}{replaced}"
+
+
+def _in_the_way(restic: Restic, backup: Backup, made: Plan) -> Iterator[str]:
+    """Yield what only a request to overwrite replaces."""
+    for one in (one for one in made.databases if one.overwrite):
+        yield f"The database {one.target} has {count(database.tables(restic, one.target) or 0, 'table')}."
+    for name, release in made.releases.items():
+        home, live = restic.settings.applications[name], restic.settings.live_release(name)
+        if live not in ("", release):
+            yield f"The application {name} has another release than in the backup: {live}."
+        saved = secret.read(home) and _saved(restic, backup, home, "secret")
+        if saved and saved != secret.read(home) and not secret.was_replaced(home, saved):
+            yield f"The application {name} has other secrets than in the backup."
 
 
 def _database(restic: Restic, backup: Backup, name: str, request: Request) -> Item:
     part, target = f"database/{name}", request.into or name
     if not backup.size(part):
         raise BackupError(f"The database {name} is empty in the backup {backup.title}.", "Name another backup.")
-    tables = database.tables(restic, target)
-    if tables and not request.overwrite:
-        other = ", or name an empty one with -e restore_into=NAME" if request.database else ""
-        raise BackupError(f"The database {target} has {count(tables, 'table')}.", f"{_OVERWRITE}{other}.")
-    return Item(backup.parts[part].id, backup.parts[part].path, target, bool(tables))
+    return Item(backup.parts[part].id, backup.parts[part].path, target, bool(database.tables(restic, target)))
 
 
 def _share_of(restic: Restic, found: Catalogue, folder: str) -> tuple[str, str]:
@@ -135,8 +165,6 @@ def _site(restic: Restic, backup: Backup, request: Request) -> Plan:
         else:
             made.folders.append(folder)
     made.releases = {name: one for name, one in backup.releases.items() if name in settings.applications}
-    for name in () if request.overwrite else made.releases:
-        _refuse_another(restic, backup, name)
     for kind, declared, saved in (
         ("database", settings.databases, backup.named("database")),
         ("share", list(settings.shares), backup.named("share")),
@@ -145,15 +173,6 @@ def _site(restic: Restic, backup: Backup, request: Request) -> Plan:
         made.words += [f"NOT RESTORED: the {kind} {x}, which the inventory lacks." for x in saved if x not in declared]
         made.words += [f"NOT RESTORED: the {kind} {x}, which the backup lacks." for x in declared if x not in saved]
     return made
-
-
-def _refuse_another(restic: Restic, backup: Backup, name: str) -> None:
-    home, live = restic.settings.applications[name], restic.settings.live_release(name)
-    if live not in ("", backup.releases[name]):
-        raise BackupError(f"The application {name} has another release than in the backup: {live}.", f"{_OVERWRITE}.")
-    saved = secret.read(home) and _saved(restic, backup, home, "secret")
-    if saved and saved != secret.read(home) and not secret.was_replaced(home, saved):
-        raise BackupError(f"The application {name} has other secrets than in the backup.", f"{_OVERWRITE}.")
 
 
 def _renewed_since(restic: Restic, found: Catalogue, backup: Backup, made: Plan) -> Iterator[str]:

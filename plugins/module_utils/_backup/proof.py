@@ -8,7 +8,7 @@ from collections.abc import Callable
 
 from .._galera.sql import GaleraError
 from . import database_proof, staging
-from .catalogue import Backup, words
+from .catalogue import PARTIAL, Backup, words
 from .model import BackupError, count
 from .restic import Restic
 
@@ -28,11 +28,12 @@ def prove(restic: Restic, backup: Backup, say: Callable[[str], None]) -> str:
         if found < backup.size(part):
             raise _wrong(backup, f"the {words(part)} has {found} of its {backup.size(part)} files")
         files += found
-    if lost := [key for key in backup.tags if key.startswith(("database/", "share/")) and key not in backup.parts]:
-        raise _wrong(backup, f"the snapshot of the {words(lost[0])} is gone")
+    if backup.lost:
+        raise _wrong(backup, f"the snapshot of the {words(backup.lost[0])} is gone")
     staging.read(restic, backup.id, "/")
     seen = (count(rows, "row"), count(files, "file"), count(len(backup.releases), "release"))
-    return f"The backup {backup.title} can be restored: {', '.join(seen)}.{unproved}{backup.warnings}"
+    which = "partial backup" if backup.kind == PARTIAL else "backup"
+    return f"The {which} {backup.title} can be restored: {', '.join(seen)}.{unproved}{backup.warnings}"
 
 
 def _wrong(backup: Backup, what: str) -> BackupError:

@@ -16,7 +16,7 @@ _AT_ONCE = 500
 
 
 def catalogue(restic: Restic) -> Catalogue:
-    return Catalogue(restic.json("snapshots", "--no-lock", f"--tag={TAG}") or ())
+    return Catalogue(restic.json("snapshots", "--no-lock", f"--tag={TAG}") or (), time.time())
 
 
 def connect(restic: Restic, may_create: bool) -> tuple[str, bool]:

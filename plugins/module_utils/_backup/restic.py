@@ -120,6 +120,10 @@ class Restic:
             text = error.text.replace("restic fails:", f"The repository {self.settings.shown} cannot be reached:")
             raise BackupError(text, "Check its server, the network and the login.", "unreachable") from None
 
+    def is_in_use(self) -> bool:
+        self.once("unlock")
+        return bool(self.once("list", "locks", "--no-lock").output.strip())
+
     def json(self, *arguments: str) -> Any:
         return json.loads(self.run(*arguments, "--json").output or "null")
 

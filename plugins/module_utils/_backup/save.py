@@ -8,15 +8,15 @@ import os
 import re
 import secrets
 import time
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Mapping
+from contextlib import ExitStack, suppress
 from functools import partial
 from typing import IO
 
 from .._application import secret
 from .._application.model import Application
 from .._application.store import whole_archive
-from . import brick, database, repository, shares
+from . import brick, database, releases, repository, shares
 from .catalogue import COMPLETE, PARTIAL, Snapshot, gap_tags, tags, words
 from .model import BackupError
 from .restic import OPENS_S, Restic, Said, as_user
@@ -25,6 +25,8 @@ from .restic import OPENS_S, Restic, Said, as_user
 ATTEMPTS, PAUSE_S = 3, 10
 # The site goes on, and deletes files meanwhile.
 _VANISHED = re.compile(r"no such file or directory|stale (NFS )?file handle")
+# So often the dumps are made while releases keep coming.
+_ROUNDS = 5
 _OF_ONE_PART = ("database", "share", "disk")
 
 
@@ -42,10 +44,46 @@ class Saving:
 
     def save(self, kind: str = COMPLETE, planned: str = "") -> str:
         """Return the backup's ID."""
-        settings, failures = self._settings, []
-        releases = {name: settings.live_release(name) for name in settings.applications}
-        work = {f"database/{name}": partial(self._database, name) for name in settings.databases}
-        work |= {f"share/{name}": partial(self._share, mount) for name, mount in settings.shares.items()}
+        settings = self._settings
+        with ExitStack() as held:
+            live, failures = self._databases(held)
+            failures += self._parts({f"share/{x}": partial(self._share, mount) for x, mount in settings.shares.items()})
+            paths = [str(settings.path("site")), *filter(os.path.exists, settings.generated)]
+            for name, release in live.items():
+                home = settings.applications[name]
+                archive = f"{home}/releases/{release}.tar.gz"
+                # Until site has run after a restore, the data is of another release.
+                if os.path.exists(archive) and (kind != COMPLETE or not os.path.exists(f"{home}/restored")):
+                    whole_archive(Application(name, home, gate=""), release)
+                    paths += [archive, *filter(os.path.exists, (f"{home}/{one}" for one in secret.FILES))]
+                    self._saved[f"application/{name}"] = release
+                elif kind == COMPLETE:
+                    text = f"The application {name} is not deployed here."
+                    failures.append(BackupError(text, "Run site, and back up again."))
+            # What a restore is about to replace must never pass for the newest backup.
+            kind = PARTIAL if failures and kind == COMPLETE else kind
+            named = {"kind": kind, "vip": settings.vip, "planned": planned, **self._saved}
+            said = self._restic.run(*self._backup(named), *paths).output if self._saved or not failures else ""
+        if failures:
+            rest = " The rest was backed up." if self._saved else ""
+            raise BackupError(f"{failures[0].text}{rest}", failures[0].remedy, failures[0].cause)
+        return str(re.findall(r"snapshot (\w+) saved", said)[-1])
+
+    def _databases(self, held: ExitStack) -> tuple[dict[str, str], list[BackupError]]:
+        """Return the releases that the dumps fit, which stay on the disk while they are ``held``, and the failures."""
+        settings = self._settings
+        for _round in range(_ROUNDS):
+            self._saved.clear()
+            before = releases.hold(settings, held)
+            failures = self._parts({f"database/{name}": partial(self._database, name) for name in settings.databases})
+            if not (changed := releases.changed(settings, before)):
+                break
+            self._say(f"The application {changed[0]} got a new release meanwhile")
+        failures += [BackupError(f"The application {x} keeps getting releases.", "Back up again.") for x in changed]
+        return {name: one.name for name, one in before.items() if name not in changed}, failures
+
+    def _parts(self, work: Mapping[str, Callable[[str], None]]) -> list[BackupError]:
+        failures = []
         for part, saves in work.items():
             self._say(f"Backing up the {words(part)}")
             try:
@@ -56,27 +94,7 @@ class Saving:
                 failures.append(error)
             finally:
                 self._forget_failed(part)
-        paths = [str(settings.path("site")), *filter(os.path.exists, settings.generated)]
-        for name, release in releases.items():
-            home = settings.applications[name]
-            archive = f"{home}/releases/{release}.tar.gz"
-            # Until site has run after a restore, the data is of another release.
-            fits = kind != COMPLETE or not os.path.exists(f"{home}/restored")
-            if release == settings.live_release(name) and os.path.exists(archive) and fits:
-                whole_archive(Application(name, home, gate=""), release)
-                paths += [archive, *filter(os.path.exists, (f"{home}/{one}" for one in secret.FILES))]
-                self._saved[f"application/{name}"] = release
-            elif kind == COMPLETE:
-                why = (
-                    "got a new release meanwhile" if release != settings.live_release(name) else "is not deployed here"
-                )
-                failures.append(BackupError(f"The application {name} {why}.", "Run site, and back up again."))
-        named = {"kind": PARTIAL if failures else kind, "vip": settings.vip, "planned": planned, **self._saved}
-        said = self._restic.run(*self._backup(named), *paths).output if self._saved or not failures else ""
-        if failures:
-            rest = " The rest was backed up." if self._saved else ""
-            raise BackupError(f"{failures[0].text}{rest}", failures[0].remedy, failures[0].cause)
-        return str(re.findall(r"snapshot (\w+) saved", said)[-1])
+        return failures
 
     def _backup(self, named: dict[str, object]) -> list[str]:
         self._attempts += 1
@@ -87,7 +105,7 @@ class Saving:
         attempts, self._attempts, saved = self._attempts, 0, part in self._saved
         if attempts > saved:
             with suppress(BackupError):
-                made = [one.id for one in self._earlier(part) if one.tags["run"] == self._run]
+                made = [one.id for one in self._earlier(part) if one.tags.get("run") == self._run]
                 if failed := made[:-1] if saved else made:
                     self._restic.once("forget", "--quiet", *failed, limit=OPENS_S)
 

@@ -54,7 +54,7 @@
     role: "{{ __backup_role }}"
     steps: "{{ __backup_steps.run }}"
 
-- name: Refresh the backups' metrics
+- name: Refresh the backups' metrics, and start a backup if one is missing
   ansible.builtin.systemd_service:
     name: ha-web-backup-refresh
     state: started

@@ -13,7 +13,14 @@ from dataclasses import asdict, replace
 from pathlib import Path
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.module_utils._backup import jobs, repository, restore, save, scratch_server
+from ansible_collections.lvs.ha_web.plugins.module_utils._backup import (
+    jobs,
+    repeat,
+    repository,
+    restore,
+    save,
+    scratch_server,
+)
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.model import Settings
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.plan import Request, plan
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.restic import opened
@@ -122,6 +129,7 @@ def server(prepared, monkeypatch):
     with tempfile.TemporaryDirectory() as root:
         os.chmod(root, 0o755)
         made = Server(Path(root), *prepared)
+        monkeypatch.setattr(repeat, "START", ("touch", f"{root}/started"))
         made.sql("DROP DATABASE IF EXISTS shop; CREATE DATABASE shop CHARSET utf8mb4")
         try:
             yield made

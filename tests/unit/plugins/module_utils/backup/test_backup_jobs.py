@@ -119,7 +119,8 @@ def test_share_that_is_not_mounted_is_not_backed_up_as_empty(server):
     assert failure(back_up, server).text == f"The share {server.share} is not mounted. The rest was backed up."
     first, second = server.catalogue().backups
     assert (second.kind, list(second.parts)) == ("partial", ["database/shop"])
-    assert server.catalogue().choose("") == first
+    assert f"The last complete backup is {first.title}" in str(failure(planned, server))
+    assert jobs.prove(server.settings, print).startswith(f"The partial backup {second.title} can be restored")
     assert "not mounted" in str(failure(lambda: planned(server, folder="uploads")))
 
 
