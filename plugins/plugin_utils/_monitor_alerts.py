@@ -12,7 +12,7 @@ from urllib.parse import SplitResult, urlsplit
 from urllib.parse import quote as percent_encoded
 
 from ..module_utils._application.model import Application
-from ._application.derived import guarded
+from ._application.derived import guarded, installs
 from ._fields import Entry, Problems, quote
 from ._host_names import in_ascii
 from ._mail.relay import QUEUE, Relay, read_relay
@@ -181,6 +181,7 @@ def visits(
             "pages": [page or (one.warm[0] if one and one.warm else "/")],
             "guarded": guarded(one, virtual_hosts) if one else ["/"] if name else [],
             "installer": one.installer if one else "",
+            "installs": bool(one and installs(one)),
         }
 
     entrances = {name: one for name, one in topology["applications"].items() if one["address"]}

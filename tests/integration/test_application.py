@@ -153,6 +153,15 @@ def test_htaccess(htaccess: Path, lines: str, status: int) -> None:
     assert ask("/file.txt").status == status
 
 
+def test_status_pages_show_no_request() -> None:
+    ask("/index.php?key=of-a-visitor", **{"X-Real-IP": "198.51.100.7"})
+    queries = ("", "?auto", "?notable", "?auto&x", "?refresh=1", "?json", "?full", "?json&full", "?%66ull", "/?full")
+    told = {page + one: ask(page + one, STATUS) for page in ("/server-status", "/php-status-www") for one in queries}
+    assert not [page for page, one in told.items() if "of-a-visitor" in one.text or "198.51.100.7" in one.text]
+    assert "Total Accesses" in told["/server-status?auto"].text
+    assert "process manager" in told["/php-status-www"].text
+
+
 @pytest.mark.parametrize("lines", ["RewriteEngine On\nRewriteRule . /index.php [L]", "Require all denied", "not known"])
 def test_health_is_no_business_of_the_application(htaccess: Path, lines: str) -> None:
     htaccess.write_text(lines)

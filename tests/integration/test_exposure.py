@@ -47,6 +47,11 @@ DUMPS = [
     *("wp-config.php.bak", "wp-config.php~", "wp-content/updraft/log.txt", "wp-content/ai1wm-backups/a.zip"),
     *("wp-content/uploads/backwpup-1a2b-backups/a.tar", "backup.tar.gz", "dump-2026-01.zip"),
 ]
+LEFT_BEHIND = [
+    *("public_html.zip", "Site.TAR.gz", "wp-content/old.7z", "php.ini", "adminer-4.8.php", "phpinfo.php"),
+    *("installer.php", "error_log", "wp-admin/error_log", "a/b/php_errorlog", "wp-content/debug.log"),
+    *("app/debug.log.1", "images/wc-logs/a.log"),
+]
 ON = "RewriteEngine On\n"
 GUARDS = [
     "RewriteRule . - [F]",
@@ -183,6 +188,19 @@ class Served:
     def test_dumps_are_not_served(self, put: Put, folder: str, name: str) -> None:
         put(WIKI / folder / name, "all rows")
         assert ask("wiki", f"/{folder}{name}")[0] == 403
+
+    @pytest.mark.parametrize("name", LEFT_BEHIND)
+    def test_what_a_move_leaves_behind_is_not_served(self, put: Put, name: str) -> None:
+        put(WIKI / name, "old passwords")
+        shutil.chown(WIKI / name, "root")
+        paths = [name, f"/{name}?a", f"%{ord(name[0]):x}{name[1:]}", *[f"{name}/more"] * name.endswith(".php")]
+        assert {ask("wiki", f"/{path}")[0] for path in paths} == {403}
+
+    def test_archives_below_the_top_and_published_ones_are_served(self, put: Put) -> None:
+        for name in ("downloads/a.zip", "manual.zip", "sitemap.xml.gz", "a.log.js"):
+            put(WIKI / name, "for all")
+            assert ask("wiki", f"/{name}") == (200, "for all")
+        assert ask("shop", "/export.zip") == (200, "ran")
 
     def test_what_is_no_dump_or_published_is_served(self, put: Put) -> None:
         for name in ("sample.sql", "images/course/a.sql", "images/a.zip", "sql.js", "a.sql.js", "backup/icon.png"):

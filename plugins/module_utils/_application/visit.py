@@ -38,6 +38,8 @@ class Visit:
     guarded: list[str]
     installer: str
     page_s: float = _PAGE_S
+    # Whether the cluster can install it.
+    installs: bool = True
 
 
 def attempts() -> Iterator[None]:
@@ -72,6 +74,9 @@ def _verdict(visit: Visit, page: str, status: int) -> tuple[str, str]:
     if visit.installer and is_below(path, visit.installer):
         if status < 400:
             return "warning", f"{page} lets any visitor install it. Open it at once"
+        if not visit.installs:
+            remedy = f"Import its data, or list {visit.installer} in published while you install it in a browser"
+            return "warning", f" is not installed, and its installer is closed. {remedy}"
         return "error", f" is not installed. Run lvs.ha_web.run -e application={visit.name} -e install=true"
     if status < 400 or (status in (401, 403) and any(is_below(path, one.rstrip("/")) for one in visit.guarded)):
         return "ok", words

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""The files that no site serves unless they are published: dumps, backups, and copies of scripts."""
+"""The files that no site serves unless they are published: dumps, backups, copies of scripts, and logs."""
 
 from __future__ import annotations
 
@@ -28,3 +28,10 @@ _FOLDERS = (
 )
 # For the path of a URL or of a file, in any case.
 DUMPS = rf"({'|'.join(_FILES)})$|/({'|'.join(_FOLDERS)})/"
+# What a move from another host leaves in an application: archives and tools at its top, and logs anywhere. For a path
+# from the document root, in any case.
+LEFT_BEHIND = (
+    r"((/wp-content)?/([^/]+\.(zip|tar|tgz|tbz2?|txz|tar\.\w+|7z|rar)|php\.ini"
+    r"|(adminer[^/]*|phpinfo|installer(-backup)?|searchreplacedb\d*)\.php)"
+    r"|.*(/error_log|/php_errorlog|\.log)([._-]?(\d|gz|old|bak))*)$"
+)

@@ -13,7 +13,7 @@ from operator import itemgetter
 from typing import Any
 
 from ...module_utils._application.model import Application
-from ...module_utils._htaccess.dumps import DUMPS
+from ...module_utils._htaccess.dumps import DUMPS, LEFT_BEHIND
 from ...module_utils._htaccess.rewrites import GUARDS_ALL, GUARDS_SOME
 from ...module_utils._problems import Problem, report
 from .._application import derived, uploads, users
@@ -166,6 +166,7 @@ def _configuration(values: Mapping[str, Any], hosts: Sequence[VirtualHost]) -> d
         "queue_source": QUEUE_SOURCE,
         "cached_depth": uploads.DEPTH,
         "dumps": DUMPS,
+        "left_behind": LEFT_BEHIND,
         "guards": {"all": GUARDS_ALL, "some": GUARDS_SOME},
         "virtual_hosts": [
             {**asdict(host), "endpoint": host.endpoint, "endpoints": listed, **places(host)}

@@ -92,8 +92,14 @@ def request_time(value: Any, applications: Applications) -> Any:
 
 def private(one: Application) -> list[str]:
     """The paths that nobody may request."""
-    installer = [one.installer] if one.installer and one.install_env.get("HA_WEB_ADMIN_NAME", one.install) else []
+    is_open = any(one.installer == path.rstrip("/") for path in one.published)
+    installer = [one.installer] if one.installer and not is_open else []
     return [*one.private, *installer, *([f"/{SHARED_FILES}"] if one.shared_files and not one.public else [])]
+
+
+def installs(one: Application) -> bool:
+    """Whether the cluster can fill its empty database."""
+    return bool(one.install_env.get("HA_WEB_ADMIN_NAME", one.install))
 
 
 def guarded(one: Application, hosts: Any) -> list[str]:

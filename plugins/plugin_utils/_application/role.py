@@ -20,7 +20,7 @@ from .._php.pools import SHARED_SESSIONS
 from .._role import Role
 from . import users
 from .declaration import VARIABLE, is_git
-from .derived import guarded, placed, session_store, with_database
+from .derived import guarded, installs, placed, session_store, with_database
 from .renewal import Renewal
 from .settings import HOST, PURGE, URL
 
@@ -47,6 +47,7 @@ def configure(role: Role, renews: Sequence[str] = (), php: Mapping[str, Any] | N
         "with_sources": json.dumps({one.name: asdict(one) for one in chosen}),
         "visits": [
             {"name": one.name, "pages": one.warm or ["/"], "guarded": guarded(one, hosts), "installer": one.installer}
+            | {"installs": installs(one)}
             | entrances[one.name]
             for one in chosen
             if entrances.get(one.name, {}).get("address")

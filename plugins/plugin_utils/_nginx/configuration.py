@@ -15,7 +15,7 @@ from typing import Any
 
 from ...module_utils._acme_paths import CERTIFICATES, file_name
 from ...module_utils._application.model import Application
-from ...module_utils._htaccess.dumps import DUMPS
+from ...module_utils._htaccess.dumps import DUMPS, LEFT_BEHIND
 from ...module_utils._track_paths import RELEASE_UNHEALTHY, share_away
 from . import applications, headers, logins, page_cache, uploads
 from .fields import setting, text
@@ -277,7 +277,9 @@ class Builder:
             if site.pool:
                 yield _location("@pool", passing)
             yield _location(scripts, passing, "Scripts are run, never shown.")
-            yield _location(f"~* {text(DUMPS)}", passing, "Nor are dumps and backups, unless the pool does it.")
+            yield _location(
+                f"~* {text(self._withheld(site))}", passing, "Nor are dumps and backups, unless the pool does it."
+            )
             return
         routes = {f"route_{number}": route for number, route in enumerate(site.routes)}
         choose = _GO_TO.format(self._choice(name, routes, site))
@@ -413,7 +415,7 @@ class Builder:
             rest += "_as_is"
         entries = [[text(one.expression), f"uploads_{number}"] for number, one in enumerate(self._uploads(site))]
         entries += [[text(one.expression), f"apache_{number}"] for number, one in enumerate(self._left(site))]
-        entries += [[text(SCRIPT), "pool"], [text(f"~*{DUMPS}"), "pool"]]
+        entries += [[text(SCRIPT), "pool"], [text(f"~*{self._withheld(site)}"), "pool"]]
         self.maps.append(_map("$uri", rest, entries, "files", f"{site.item}, what no route takes"))
         return first
 
@@ -430,6 +432,10 @@ class Builder:
         return starts[0]
 
     # Lines that several places need
+
+    def _withheld(self, site: Site) -> str:
+        """The expression of the files that only the pool may serve."""
+        return f"{DUMPS}|^{LEFT_BEHIND}" if self._is_application(site) else DUMPS
 
     def _left(self, site: Site) -> list[Left]:
         return list(left_to_apache(self.declared, site))

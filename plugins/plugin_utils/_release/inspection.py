@@ -27,10 +27,6 @@ _IN_HTACCESS = re.compile(r"""(?im)^[ \t]*php_(?:admin_)?value[ \t]+(auto_(?:pre
 _DUMP = re.compile(DUMPS, re.IGNORECASE)
 # Code has schemas and fixtures with such names.
 _CODE = re.compile(r"wp-(admin|includes)/|wp-content/(plugins|mu-plugins|themes|languages)/|(.*/)?vendor/")
-_LEFT_BEHIND = re.compile(
-    r"(?i)(wp-content/)?([^/]+\.(zip|tar|tgz|tar\.\w+|7z|rar|log)|error_log|php_errorlog|php\.ini"
-    r"|(adminer[^/]*|phpinfo|installer(-backup)?|searchreplacedb\d*)\.php)|wp-admin/(error_log|php_errorlog)"
-)
 
 
 def notes(files: Files, php: str, *, first: bool, check: bool) -> tuple[str, ...]:
@@ -121,25 +117,16 @@ def _composer(files: Files, php: str) -> Iterator[Finding]:
 
 def _backups(files: Files) -> Iterator[Finding]:
     application, is_wordpress = files.application, wordpress.is_in(files)
-    refused, served = [], []
+    refused = []
     for name in files.served:
         # Of another application, nothing tells which folders are code.
         looked_at = is_wordpress or "/" not in name or name.startswith("wp-content/")
-        if not looked_at or (_CODE.match(name) and not _LEFT_BEHIND.fullmatch(name)):
-            continue
-        if is_filler(name) or any(is_below(f"/{name}", one) for one in application.published):
-            continue
-        if found := _DUMP.search(f"/{name}"):
+        declared = any(is_below(f"/{name}", one) for one in (*application.published, *application.private))
+        found = _DUMP.search(f"/{name}")
+        if found and looked_at and not (declared or is_filler(name) or _CODE.match(name)):
             refused.append(files.root + name[: found.end() - 1].rstrip("/"))
-        elif is_wordpress and _LEFT_BEHIND.fullmatch(name) and application.is_public(files.root + name):
-            served.append(files.root + name)
     if refused:
         yield Finding(
             f"dumps or backups would be copied to every server: {listed(refused)}. Visitors get 403 for them. "
             "Take them out of the source; to serve one, list it in published."
-        )
-    if served:
-        yield Finding(
-            f"anybody can request these archives, logs or tools: {listed(served)}. "
-            "Take them out of the source, or list them in private; if they are for all, in published."
         )

@@ -17,11 +17,8 @@ __apache_steps:
   - template: {src: search.json.j2, dest: /etc/apache2/ha-web-search.json, mode: "0600"}
   - template: {src: apache2.conf.j2, dest: /etc/apache2/apache2.conf, validate: /usr/sbin/apache2ctl -t -f %s}
     read_by: apache2
-  # Else each request logs every directive that an .htaccess may not have. LogLevel has no say in that.
   - file: {path: /etc/systemd/system/apache2.service.d, state: directory}
-  - copy:
-      content: "[Service]\nEnvironment=\"APACHE_ARGUMENTS=-e error\"\n"
-      dest: /etc/systemd/system/apache2.service.d/ha-web.conf
+  - template: {src: apache2.service.conf.j2, dest: /etc/systemd/system/apache2.service.d/ha-web.conf}
   - systemd_service: {name: apache2, state: started, enabled: true}
     watch: /etc/apache2
 __apache_role:

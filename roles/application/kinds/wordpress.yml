@@ -10,7 +10,7 @@ uploads: wp-content/uploads
 beside_uploads: [cache, et-cache, litespeed, updraft, uploads-webpc, webp-express, smush-webp, ewww, gallery]
 # Wordfence locks and reads these files for each request.
 local: [wp-content/wflogs]
-private: [/wp-content/wflogs]
+private: [/wp-config.php, /wp-admin/setup-config.php, /wp-content/wflogs]
 installer: /wp-admin/install.php
 sessions: false
 hold: [/wp-admin]
@@ -49,7 +49,6 @@ tasks:
 
 with_administrator:
   database: true
-  private: [/wp-config.php, /wp-content/debug.log]
   secrets: [AUTH_KEY, SECURE_AUTH_KEY, LOGGED_IN_KEY, NONCE_KEY,
             AUTH_SALT, SECURE_AUTH_SALT, LOGGED_IN_SALT, NONCE_SALT]
   settings:

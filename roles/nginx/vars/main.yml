@@ -7,6 +7,10 @@ __nginx_steps:
   # Its workers hold the keys of TLS, so they are not PHP's user. By its groups they read what they serve.
   - group: {name: ha-web-httpd, gid: 60999}
   - user: {name: ha-web-nginx, group: www-data, groups: ha-web-httpd, append: true}
+  # Its logs have visitors' addresses and URLs, and Debian gives them to www-data. Workers open them after a rotation.
+  - group: {name: ha-web-nginx, system: true}
+  - user: {name: ha-web-nginx, group: www-data, groups: ha-web-nginx, append: true}
+  - file: {path: /var/log/nginx, state: directory, group: ha-web-nginx, mode: "0750"}
   # For configuration that other roles and users add.
   - file: {path: /etc/nginx/ha-web.d, state: directory}
   # New certificates get new file names, so a rejected configuration leaves the old ones working. nginx keeps those in
@@ -33,6 +37,8 @@ __nginx_steps:
     present: "{{ __nginx_config.cache_lock is truthy }}"
   - template: {src: nginx.conf.j2, dest: /etc/nginx/nginx.conf, validate: "{{ __nginx_validate }}"}
     read_by: nginx
+  - file: {path: /etc/systemd/system/nginx.service.d, state: directory}
+  - template: {src: nginx.service.conf.j2, dest: /etc/systemd/system/nginx.service.d/ha-web.conf}
   - systemd_service: {name: nginx, state: started, enabled: true}
     watch: [/etc/nginx, /etc/ha-web-acme/nginx]
 __nginx_role:

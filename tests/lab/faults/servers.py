@@ -180,7 +180,8 @@ def all_down(cluster: Cluster, tell: Tell) -> Outcome:
         ThreadPoolExecutor(len(cluster.real_servers)) as pool,
     ):
         # At once indeed: on nodes that share a processor, systemctl takes its time before anything stops.
-        stop = "kill -QUIT $(cat /run/nginx.pid)"
+        # It only keeps systemd from starting nginx again.
+        stop = "kill -QUIT $(cat /run/nginx.pid) && systemctl stop nginx"
         begun = list(pool.map(lambda node: cluster.command_at(node, stop), cluster.real_servers))
         broken_at = max(begun)
         sorry_at = at.load.wait_for_answer_of(sorry, min(begun), bound + 30)

@@ -59,7 +59,7 @@ def checked_over_tls(host: str = "") -> dict[str, Any]:
 
 
 SHOP = {"public": "public", "front_controller": "/index.php", "shared": ["storage"], "local": ["public/cache", "var"]}
-WIKI = {"shared": ["images"], "local": ["data"], "published": ["/images/course", "/sample.sql"]}
+WIKI = {"shared": ["images"], "local": ["data"], "published": ["/images/course", "/sample.sql", "/manual.zip"]}
 INVENTORY = {
     "ha_web_topology": {"nodes": {"web1": {"listeners": [], "mounts": [{"path": "/srv/exposure/share"}]}}},
     "ha_web_applications": [

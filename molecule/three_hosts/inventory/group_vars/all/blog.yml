@@ -7,6 +7,8 @@ ha_web_applications:
     # Made by prepare.yml.
     source: "{{ [inventory_dir, '../../../build/wordpress/bookworm.tar.gz'] | path_join }}"
     database: true
+    # The tests install it as a browser does.
+    published: [/wp-admin/install.php]
     sessions: true
     files:
       count.php: "{{ lookup('ansible.builtin.file', inventory_dir ~ '/../../../tests/lab/in_nodes/count.php') }}"

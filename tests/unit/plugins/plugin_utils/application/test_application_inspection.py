@@ -125,8 +125,6 @@ def test_stock_wordpress_has_no_note(keys: dict[str, Any]) -> None:
 @pytest.mark.parametrize(
     ("name", "content", "words"),
     [
-        ("old.tar.gz", "", "anybody can request these archives, logs or tools: old.tar.gz."),
-        ("wp-admin/error_log", "", "tools: wp-admin/error_log."),
         ("wp-content/ai1wm-backups/a.wpress", "", "every server: wp-content/ai1wm-backups."),
         ("waf.php", "<?php include_once '/hp/a/wp-content/plugins/x.php';", "waf.php (/hp/a/wp-content/plugins/x.php)"),
         ("wp-content/mu-plugins/a.php", '<?php require "/home/me/b.php";', "mu-plugins/a.php (/home/me/b.php)"),

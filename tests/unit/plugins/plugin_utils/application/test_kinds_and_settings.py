@@ -61,7 +61,7 @@ def test_a_broken_kind_is_named(content: bytes, words: str, tmp_path: Path) -> N
 def test_wordpress_without_an_administrator_is_configured_by_its_owner() -> None:
     one = read(kind="wordpress", public="web")
     assert "wp-config.php" not in one.files
-    assert (one.database, one.install, one.secrets, derived.private(one)) == ("", "", [], ["/wp-content/wflogs"])
+    assert (one.database, one.install, one.secrets) == ("", "", [])
     assert one.shared == ["web/wp-content/uploads"]
     assert read(kind="wordpress", shared="other").shared == ["other"]
     assert read(kind="wordpress", shared=[]).shared == []
