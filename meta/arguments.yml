@@ -14,6 +14,17 @@ site:
       type: int
       min: 1
       default: 1
+    restore_as:
+      description: >-
+        What a restored site is. A L(copy, copies.md) runs no tasks, and sends no mail. By default a site that is
+        restored at another address is a copy, and stays one.
+      choices: [copy, successor]
+      explicit: true
+      mistaken: [successor, succeed, restored_as]
+    restore_secrets:
+      description: With V(false), a copy that becomes the successor keeps its own secrets.
+      type: bool
+      default: true
   borrows: [drain_timeout, drain_reload, drain_force, drain_services, restore_timeout, restore_services]
   instead:
     application: site works on all applications. To release one, run lvs.ha_web.deploy -e application=NAME.
@@ -21,7 +32,8 @@ site:
 
 validate:
   description: Checks the inventory and summarises it. It contacts no host, and takes the arguments of C(site).
-  borrows: &site [batch, drain_timeout, drain_reload, drain_force, drain_services, restore_timeout, restore_services]
+  borrows: &site [batch, restore_as, restore_secrets, drain_timeout, drain_reload, drain_force, drain_services,
+                  restore_timeout, restore_services]
 
 deploy:
   description: Puts what the sources of the applications hold on all web servers. See L(Applications, applications.md).
@@ -426,7 +438,7 @@ backup_restore:
       mistaken: [date, snapshot, backup_id, restore_date, restore_id, restore_snapshot, restore_backup]
     restore_into:
       description: Another database or folder to restore into.
-      mistaken: [to, target, dest, restore_to, restore_target, restore_as]
+      mistaken: [to, target, dest, restore_to, restore_target]
     restore_overwrite:
       description: Replace tables, files, releases and secrets, after a backup of them.
       type: bool

@@ -27,6 +27,8 @@
 - name: Check the hosts of the mail queue
   ansible.builtin.import_playbook: mail/check.yml
   vars: *prepared
+- name: Tell a copy from the original
+  ansible.builtin.import_playbook: copy/open.yml
 - name: Open the firewalls
   ansible.builtin.import_playbook: open.yml
   vars: *prepared
@@ -64,6 +66,9 @@
   ansible.builtin.import_playbook: overlay/floating_address.yml
   vars: *prepared
 
+- name: Let a copy succeed the original
+  ansible.builtin.import_playbook: copy/close.yml
+  vars: *prepared
 - name: Deploy scheduled tasks and workers
   ansible.builtin.import_playbook: scheduler.yml
   vars: *prepared

@@ -59,6 +59,7 @@ RETURN = r"""
 report: {description: What was seen or done., returned: by most operations, type: str}
 site: {description: The name of the cluster's backups in the repository., returned: by look, type: str}
 knows_repository: {description: Whether the server has opened this repository before., returned: by look, type: bool}
+copy: {description: Whether the server is one of a copy., returned: by look, type: bool}
 last: {description: The times of the last backup and proof that the server knows of., returned: by look, type: dict}
 problems: {description: For the audit., returned: by look, type: list, elements: dict}
 identity: {description: The repository's ID., returned: by connect, type: str}
@@ -80,6 +81,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._backup import jobs, re
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.model import SETTINGS, BackupError, Settings
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.plan import Item, Plan, Request, plan, preview
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.restic import opened
+from ansible_collections.lvs.ha_web.plugins.module_utils._copy import is_copy
 
 READING = ["look", "connect", "list", "find", "plan"]
 OPERATIONS = [*READING, "backup", "prove", "save", "begin", "dump", "folder", "applications", "end"]
@@ -87,6 +89,8 @@ OPERATIONS = [*READING, "backup", "prove", "save", "begin", "dump", "folder", "a
 
 def connect(settings: Settings, create: bool, check_mode: bool) -> dict[str, Any]:
     """A repository that is down stops no deployment. New settings that do not work replace no others."""
+    if is_copy():
+        return {}
     try:
         with opened(settings) as restic:
             identity, created = (restic.identity(), False) if check_mode else repository.connect(restic, create)
@@ -106,8 +110,9 @@ def read(settings: Settings, given: Mapping[str, Any], check_mode: bool) -> dict
         return {
             "site": settings.read("site"),
             "knows_repository": settings.read("repository") == settings.fingerprint,
+            "copy": is_copy(),
             "last": status.last(settings),
-            "problems": list(status.problems(settings)),
+            "problems": [] if is_copy() else list(status.problems(settings)),
         }
     if check_mode and not (shutil.which("restic") and Path(settings.state).is_dir()):
         return {"report": "The repository was not read: check mode does not install restic."}

@@ -17,6 +17,9 @@
     - name: Renew the claim on the cluster
       ansible.builtin.import_tasks: ../../tasks/claim.yml
 
+- name: Mark a copy
+  ansible.builtin.import_playbook: ../copy/restore.yml
+
 - name: Restore databases
   hosts: "{{ ['ha_web_database'] | select('in', groups) if restore_folder is not defined else [] }}"
   gather_facts: false

@@ -47,11 +47,14 @@ def keep(home: str, told: str) -> None:
         _write(home, secret, [*former, *(one for one in _former(home) if one not in former)])
 
 
-def renew(application: Application) -> None:
+def renew(application: Application, new: str = "") -> None:
     """The values are for the operator to read."""
     home, now = application.home, time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime())
     if former := read(home):
-        _write(home, generate(), [{"until": now, "values": _values(application), "secret": former}, *_former(home)])
+        replaced = {"until": now, "values": _values(application), "secret": former}
+        _write(home, new or generate(), [replaced, *_former(home)])
+    elif new:
+        _write(home, new, [])
 
 
 def was_replaced(home: str, secret: str) -> bool:
@@ -64,14 +67,24 @@ def restore(home: str, saved: str) -> None:
         _write(home, read(saved), _former(saved))
 
 
+def disown(home: str, saved: str) -> None:
+    """Keep no secret that the folder ``saved`` has or had. The next run of site makes a new one."""
+    own, theirs = ({read(one), *(former["secret"] for former in _former(one))} - {""} for one in (home, saved))
+    for file in FILES if own & theirs else ():
+        Path(home, file).unlink(missing_ok=True)
+
+
 def fingerprint(home: str) -> str:
     """What servers compare; empty without a secret. No named secret has an empty name."""
-    secret = read(home)
+    return fingerprint_of(read(home))
+
+
+def fingerprint_of(secret: str) -> str:
     return secret and _derive(secret, "")[:8]
 
 
 def former_fingerprints(home: str) -> list[str]:
-    return [_derive(one["secret"], "")[:8] for one in _former(home)]
+    return [fingerprint_of(one["secret"]) for one in _former(home)]
 
 
 def filled(application: Application) -> Application:

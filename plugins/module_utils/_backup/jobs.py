@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 
 from .._atomic_write import replace
+from .._copy import is_copy
 from . import damage, proof, repeat, repository, status
 from .catalogue import COMPLETE, DAMAGE, PARTIAL, PROOF, Catalogue, tags
 from .model import PLAYBOOK, REPAIR, BackupError, Settings, count, not_set_up
@@ -140,7 +141,7 @@ def look(restic: Restic) -> Catalogue:
 
 
 def site_of(settings: Settings) -> str:
-    if site := settings.read("site"):
+    if (site := settings.read("site")) and not is_copy():
         return site
     raise not_set_up()
 

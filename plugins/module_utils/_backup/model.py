@@ -14,6 +14,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+from .. import _copy
+
 SETTINGS = "/etc/ha-web-backup/settings.json"
 STATE = "/var/lib/ha-web-backup"
 FIGURES = "/var/lib/prometheus/node-exporter/ha_web_backup.prom"
@@ -94,6 +96,7 @@ class Settings:
         site        the name under which the cluster's backups are in the repository
         repository  the fingerprint of the last one that was found, written at that time
         attempt     when this server has last begun a backup
+        original    site has looked whether the cluster is a copy from before copies were marked
         restoring   a restore has begun and not ended
         status      what the monitor is told
         """
@@ -110,7 +113,13 @@ class Settings:
         return ""
 
 
+def of_copy() -> BackupError:
+    return BackupError(f"Nothing is written to the repository, because {_copy.REASON}.", _copy.REMEDY, "copy")
+
+
 def not_set_up() -> BackupError:
+    if _copy.is_copy():
+        return of_copy()
     return BackupError("Backups are not set up on this server.", "Run site, and fix what it reports.")
 
 

@@ -12,7 +12,7 @@ from typing import Any
 
 from .._application import secret
 from .._application.model import is_below
-from . import database, outlook, shares
+from . import database, original, outlook, shares
 from .catalogue import Backup, Catalogue
 from .model import BackupError, count
 from .restic import Restic
@@ -29,6 +29,8 @@ class Request:
     backup: str = ""
     into: str = ""
     overwrite: bool = False
+    # restore_as
+    said: str = ""
 
 
 @dataclass(frozen=True)
@@ -50,6 +52,8 @@ class Plan:
     # By application. For the whole site, also the name that its backups go on under, if any.
     releases: dict[str, str] = field(default_factory=dict)
     site: str = ""
+    # What the hosts store if the whole site becomes a copy.
+    mark: dict[str, Any] = field(default_factory=dict)
 
     @classmethod
     def of(cls, values: Mapping[str, Any]) -> Plan:
@@ -69,7 +73,7 @@ def plan(restic: Restic, found: Catalogue, request: Request) -> Plan:
     else:
         backup = found.choose(request.backup, own=own)
         made = _site(restic, backup, request)
-        made.words += _renewed_since(restic, found, backup, made)
+        made.words += () if made.mark else _renewed_since(restic, found, backup, made)
     made.words[:0] = [outlook.source(backup, own), *_words(restic, backup, made)]
     made.words += outlook.doubts(found, backup, part)
     made.words += [f"WARNING: {gap['text']}" for gap in backup.gaps if made.databases]
@@ -86,6 +90,7 @@ def preview(restic: Restic, found: Catalogue, request: Request) -> str:
     backup = found.choose(request.backup, own=own)
     dropped = f"It replaces what the cluster has of these, and DROPS what was written since {backup.date} UTC."
     said = [outlook.source(backup, own), f"  {backup.contents}", *[dropped] * request.overwrite]
+    said += [original.WORDS] * original.makes_copy(restic.settings, backup, request.said)
     return "\n".join([*said, *outlook.doubts(found, backup, "")])
 
 
@@ -101,7 +106,7 @@ def _words(restic: Restic, backup: Backup, made: Plan) -> Iterator[str]:
     for name, release in made.releases.items():
         live = restic.settings.live_release(name)
         replaced = f", in place of {live}" if live not in ("", release) else ""
-        yield f"  the application {name}, with its secrets and the release {release}{replaced}"
+        yield f"  the application {name}, with {'' if made.mark else 'its secrets and '}the release {release}{replaced}"
 
 
 def _in_the_way(restic: Restic, backup: Backup, made: Plan) -> Iterator[str]:
@@ -151,7 +156,7 @@ def _folder(restic: Restic, backup: Backup, share: str, below: str, request: Req
 
 
 def _site(restic: Restic, backup: Backup, request: Request) -> Plan:
-    """With another VIP it is a copy, whose backups must not mix with those of the original."""
+    """At another address even a successor begins another series: the original may still add to its own."""
     settings = restic.settings
     made = Plan(backup.id, [], site=backup.site if backup.tags.get("vip") == settings.vip else "")
     for name in (one for one in settings.databases if backup.size(f"database/{one}")):
@@ -165,6 +170,9 @@ def _site(restic: Restic, backup: Backup, request: Request) -> Plan:
         else:
             made.folders.append(folder)
     made.releases = {name: one for name, one in backup.releases.items() if name in settings.applications}
+    if original.makes_copy(settings, backup, request.said):
+        made.site, made.mark = "", original.mark(restic, backup, made.releases)
+        made.words.append(original.WORDS)
     for kind, declared, saved in (
         ("database", settings.databases, backup.named("database")),
         ("share", list(settings.shares), backup.named("share")),

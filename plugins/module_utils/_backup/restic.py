@@ -17,8 +17,9 @@ from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import IO, Any, NamedTuple, TypeVar, cast
 
+from .. import _copy
 from .._users import User
-from .model import REPAIR, BackupError, Settings
+from .model import REPAIR, BackupError, Settings, of_copy
 from .patterns import literal
 from .scratch import need_room
 
@@ -28,6 +29,8 @@ OPENS_S = 60
 _LOCK_POLL_S = 10
 _UNLOCKS_S = 10
 _SOME_UNREAD = 3
+# All that a copy may ask: the repository is the original's.
+_READING = ("cat", "dump", "list", "ls", "restore", "snapshots", "stats")
 # sftp has no word for it but "Failure", and restic 0.14 does not find out more.
 _FULL = re.compile(
     r'(?i)no space left|(quota|cap) exceeded|insufficient storage|storage ?full|\(507\)|Write: sftp: "Failure"'
@@ -87,7 +90,7 @@ class Restic:
         }
         options = {**self._ssh(), **settings.options}
         self.command = ["restic", *(f"--option={name}={value}" for name, value in options.items())]
-        self.command += [] if locks else ["--no-lock"]
+        self.command += [] if locks and not _copy.is_copy() else ["--no-lock"]
         if settings.ca_certificate:
             self.command.append(f"--cacert={self.private_file('ca.pem', settings.ca_certificate)}")
 
@@ -186,6 +189,8 @@ class Restic:
     def _started(
         self, arguments: Sequence[str], output: Any, feed: IO[bytes] | None = None, through: Sequence[str] = ()
     ) -> Iterator[tuple[subprocess.Popen[bytes], Callable[[], str]]]:
+        if _copy.is_copy() and arguments[0] not in _READING:
+            raise of_copy()
         # In a session of its own: a task's whole process group gets SIGTERM, at which restic would leave its lock.
         command = ["nice", *through, "setpriv", "--pdeathsig=INT", *self.command, *arguments]
         with tempfile.TemporaryFile(dir=self._private) as errors:

@@ -97,15 +97,19 @@ def folder(restic: Restic, item: Item) -> tuple[bool, str]:
 
 
 def applications(restic: Restic, made: Plan, declared: Iterable[Application]) -> None:
-    """Put back releases, secrets and what else servers generate. The next run of site takes them from there."""
+    """Put back releases, secrets and what else servers generate. The next run of site takes them from there.
+
+    A copy gets only the releases, and that run makes its keys.
+    """
     settings = restic.settings
     with scratch.folder(settings) as root:
         restic.run("restore", made.backup, f"--target={root}")
         for one in (one for one in declared if one.name in made.releases):
             release = made.releases[one.name]
             Node(one).adopt(release, f"{root}{one.archive(release)}")
-            secret.restore(one.home, f"{root}{one.home}")
-        for path in (one for one in settings.generated if os.path.isdir(root + one) and not os.path.exists(one)):
+            (secret.disown if made.mark else secret.restore)(one.home, f"{root}{one.home}")
+        generated = [] if made.mark else settings.generated
+        for path in (one for one in generated if os.path.isdir(root + one) and not os.path.exists(one)):
             shutil.move(root + path, path)
     if made.site:
         replace(str(settings.path("site")), made.site)

@@ -21,6 +21,7 @@ uncached: [/wp-admin, /wp-login.php, /wp-cron.php]
 
 files:
   .ha-web-wordpress.php: {from: wordpress/commands.php}
+  wp-content/mu-plugins/ha-web-copy.php: {from: wordpress/copy.php}
   wp-content/mu-plugins/ha-web-folders.php: {from: wordpress/folders.php}
   wp-content/mu-plugins/ha-web-paths.php: {from: wordpress/paths.php}
   wp-content/mu-plugins/ha-web-uploads.php: {from: wordpress/uploads.php}
@@ -78,6 +79,8 @@ with_administrator:
       <?php
       ${HA_WEB_SETTINGS}
       $table_prefix = TABLE_PREFIX;
+      // WordPress asks for it before it loads ha-web-copy.php.
+      @is_file('/var/lib/ha-web-copy') && !defined('WP_ENVIRONMENT_TYPE') && define('WP_ENVIRONMENT_TYPE', 'staging');
       // The cluster updates it, so Site Health need not ask whether it could.
       $GLOBALS['wp_filter']['site_status_tests'][10][] = ['accepted_args' => 1, 'function' => function ($tests) {
           unset($tests['async']['background_updates'], $tests['direct']['update_temp_backup_writable']);

@@ -12,12 +12,20 @@ __backup_steps:
   run:
     - file: {path: "{{ __backup_command }}", src: /usr/local/bin/ha-web, state: link, force: true}
     - copy: {content: "{{ __backup_site }}", dest: "{{ __backup_state }}/site"}
+    - copy: {content: "", dest: "{{ __backup_state }}/original"}
+    # A copy keeps no key to the original's backups.
     - template: {src: settings.json.j2, dest: "{{ __backup_settings }}", mode: "0600"}
       secret: true
+      present: &backs_up "{{ not __backup_seen.copy }}"
     - template: {src: "{item}.j2", dest: "/etc/systemd/system/{item}"}
       each: [ha-web-backup-refresh.service, ha-web-backup-refresh.timer]
       restarts: ha-web-backup-refresh.timer
+      present: *backs_up
     - systemd_service: {name: ha-web-backup-refresh.timer, state: started, enabled: true}
+      present: *backs_up
+    - file: {path: "{item}/ha_web_backup.prom", state: absent}
+      each: [/var/lib/prometheus/node-exporter, /var/lib/ha-web/metrics]
+      when: "{{ __backup_seen.copy }}"
 # Never the repository.
 __backup_role:
   name: backup
@@ -49,6 +57,7 @@ __backup_request:
   folder: "{{ restore_folder | default('') | string }}"
   backup: "{{ restore_from | default('') | string }}"
   into: "{{ restore_into | default('') | string }}"
+  said: "{{ lookup('lvs.ha_web.argument', 'restore_as') | default('', true) }}"
   overwrite: "{{ restore_overwrite | default(false) | bool }}"
 __backup_page: "{{ lookup('ansible.builtin.template', role_path ~ '/../../playbooks/templates/maintenance.html.j2',
   template_vars={'message': 'This site is being restored. Please try again later.'}) }}"

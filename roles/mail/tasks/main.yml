@@ -14,6 +14,9 @@
   ansible.builtin.import_role:
     name: lvs.ha_web.node
 
+- name: Look whether the host is one of a copy
+  ansible.builtin.import_tasks: inspect.yml
+
 - name: Install, configure and start Postfix
   lvs.ha_web.ensure:
     role: "{{ __mail_role }}"

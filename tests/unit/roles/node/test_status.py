@@ -42,6 +42,12 @@ def test_host_without_a_whole_report_is_a_fault(answer):
     assert seen["faults"] and all(one["command"] for one in seen["faults"])
 
 
+def test_copy_shows_and_is_no_fault():
+    original, copy = (asked(b"ha_web_copy %d\nnode_time_seconds 0\n" % one) for one in (0, 1))
+    assert (original["copy"], copy["copy"], copy["faults"]) == ([], list(copy["hosts"]), original["faults"])
+    assert "restore_as=successor" in "\n".join(screen(copy))
+
+
 def test_hundred_servers_fit_on_one_screen():
     seen = asked(b"", web={f"web{number}": f"192.0.2.{100 + number}" for number in range(1, 101)})
     lines = "\n".join(screen(seen)).splitlines()

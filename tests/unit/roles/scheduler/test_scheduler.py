@@ -13,6 +13,7 @@ from dataclasses import asdict, replace
 from pathlib import Path
 
 import pytest
+from ansible_collections.lvs.ha_web.plugins.module_utils import _copy
 from ansible_collections.lvs.ha_web.plugins.module_utils._application import live
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import MARK, Application
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._php import command_line
@@ -159,6 +160,21 @@ def test_nothing_starts_in_a_migration_and_nothing_is_missed(server, application
     live.resume(server.shop)
     server.at(122, 124, 126)
     assert server.started == [0, 60, 120]
+
+
+@pytest.mark.parametrize("keys", [{}, {"application": "shop"}, {"backs_up": []}, {"servers": "all"}, {"missed": "run"}])
+def test_copy_starts_nothing_and_its_successor_nothing_of_the_past(server, tmp_path, monkeypatch, keys):
+    monkeypatch.setattr(_copy, "MARK", str(tmp_path / "mark"))
+    Path(_copy.MARK).touch()
+    server.declare(**keys)
+    report = server.at(0, 1000)
+    assert (report.state, report.late, server.started) == ("off", False, [])
+    assert task.Run(server.known, "job", NOON, Termination()).claim() == "this cluster is a copy"
+    assert fitness.hindrance(server.known, "shop") == "this cluster is a copy", "of workers"
+    Path(_copy.MARK).unlink()
+    assert server.at(1010).state == "new"
+    server.at(1020)
+    assert server.started == [1020]
 
 
 def test_maintenance_is_not_lateness(server):

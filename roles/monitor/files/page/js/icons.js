@@ -22,7 +22,7 @@ const SAME = {
     ok: 'up', equal: 'up', gone: 'down', stopped: 'down', differs: 'fault', critical: 'down', warning: 'fault',
     info: 'backup', running: 'up', starting: 'updating',
     writer: 'master', synced: 'up', donor: 'drained', joining: 'updating', outside: 'fault',
-    idle: 'standby', failing: 'down', maintenance: 'updating',
+    idle: 'standby', failing: 'down', maintenance: 'updating', off: 'standby',
     new: 'standby', waiting: 'standby', late: 'fault', failed: 'down', lost: 'down', stalled: 'fault',
 };
 

@@ -26,6 +26,7 @@ const WORDS = {
     idle: ['no requests', 'quiet'],
     failing: ['failing', 'bad'],
     maintenance: ['maintenance', 'calm'],
+    off: ['off in a copy', 'calm'],
     new: ['not run yet', 'quiet'],
     waiting: ['waiting', 'quiet'],
     late: ['late', 'bad'],

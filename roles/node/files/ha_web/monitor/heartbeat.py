@@ -14,7 +14,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple, NoReturn
 
-from ansible_collections.lvs.ha_web.plugins.module_utils import _atomic_write
+from ansible_collections.lvs.ha_web.plugins.module_utils import _atomic_write, _copy
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.visit import UnreachableError, Visit, look
 from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import gauge, metric
 
@@ -51,7 +51,9 @@ class Heart:
         self._outside = Receiver(**configuration.secrets("heartbeat"))
 
     def beat(self, scrapes: Scrapes) -> Beat:
-        """Request the pages, and then the URL."""
+        """Request the pages, and then the URL. The beat of a copy would hide the death of the original."""
+        if _copy.is_copy():
+            return Beat()
         known = situation(self._configuration, scrapes, time.time())
         found = self._pages(known)
         if found.stopped:
@@ -175,6 +177,8 @@ def main(path: str, textfile: str) -> NoReturn:
 
 def described(beat: Beat) -> str:
     """Return it in a sentence."""
+    if _copy.is_copy():
+        return f"No heartbeat is sent, because {_copy.REASON}."
     if beat.stopped:
         return f"The heartbeat was left out: {beat.stopped}."
     return f"The heartbeat was not delivered: {beat.failing}." if beat.failing else "The heartbeat was delivered."

@@ -14,12 +14,16 @@ from email.message import EmailMessage
 from email.utils import formatdate, make_msgid
 from typing import NoReturn
 
+from ansible_collections.lvs.ha_web.plugins.module_utils._copy import is_copy
+
 from .configuration import Configuration, Mail, Origin, load
 from .messenger import serve, signed
 from .outbox import Letter
 from .outside import PATIENCE, UndeliveredError, cause, trust
 
 _CHALLENGE, _LOGGED_IN = 334, 235
+# The queue of a copy takes mail from this address alone: roles/mail/templates/main.cf.j2.
+_QUEUE, _OF_ALERTS = "127.0.0.1", ("127.0.0.2", 0)
 
 
 class Mailer:
@@ -85,7 +89,7 @@ class Mailer:
         host, port = self._mail.relay, self._mail.port
         if self._access["tls"] == "tls":
             return smtplib.SMTP_SSL(host, port, self._greeting, timeout=PATIENCE, context=trust(self._access["ca"]))
-        return smtplib.SMTP(host, port, self._greeting, PATIENCE)
+        return smtplib.SMTP(host, port, self._greeting, PATIENCE, _OF_ALERTS if host == _QUEUE and is_copy() else None)
 
 
 def _log_in(relay: smtplib.SMTP, user: str, password: str) -> None:

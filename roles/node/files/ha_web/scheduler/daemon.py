@@ -11,6 +11,7 @@ from contextlib import suppress
 from typing import Any
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace
+from ansible_collections.lvs.ha_web.plugins.module_utils._copy import is_copy
 from ansible_collections.lvs.ha_web.plugins.module_utils._timetable import Timetable
 
 from ..systemd import Notifier
@@ -50,7 +51,7 @@ class Scheduler:
         self._shared = Store(known.host, known.database) if known.database else None
         self._local = Store(known.host, None)
         self._timetables = {key: Timetable(one.calendars) for key, one in known.tasks.items()}
-        self._since = _since(known)
+        self._copy, self._since = is_copy(), _since(known)
         # By task: the last claim that has started nothing, and when it was sent. One that timed out may yet succeed.
         self._unanswered: dict[str, tuple[int, float]] = {}
         self._workers_started = False
@@ -59,6 +60,8 @@ class Scheduler:
     def tick(self) -> dict[str, Report]:
         """Start what is due, and return how each task stands."""
         known = self.known
+        if self._copy != is_copy():
+            self._copy, self._since = is_copy(), _since(known)
         reports = {key: Report(reason=f"only {known.server} runs it") for key in known.tasks}
         mine = [key for key, one in known.tasks.items() if known.runs_here(one)]
         shared = [key for key in mine if known.is_claimed_in_database(known.tasks[key])]
@@ -124,7 +127,7 @@ class Scheduler:
                     row._replace(planned=planned, host=self.known.host, running=True), timetable.after(planned)
                 )
         # A time may wait for the last run. After start_within it is lost.
-        late = bool(due and now - due > _LATE_S + busy * one.start_within and reason != fitness.MAINTENANCE)
+        late = bool(due and now - due > _LATE_S + busy * one.start_within and reason not in fitness.INTENDED)
         return Report(row, due, late, reason or (f"{STILL_RUNNING} on {row.host}" if late and busy else ""))
 
     def _choose(self, key: str, done: int, now: int) -> int | None:
@@ -150,7 +153,8 @@ def _since(known: Settings) -> dict[str, int]:
     now = int(time.time())
     found: dict[str, list[Any]] = {}
     for key, one in known.tasks.items():
-        plan = [one.calendars, one.servers, known.server]
+        # A successor begins anew: the times that it has spent as a copy were the original's.
+        plan = [one.calendars, one.servers, known.server, *["copy"] * is_copy()]
         old_plan, since = before.get(key, (None, 0))
         found[key] = [plan, min(since, now) if old_plan == plan else now]
     if found != before:

@@ -10,6 +10,7 @@ from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from pathlib import Path
 
+from ansible_collections.lvs.ha_web.plugins.module_utils import _copy
 from ansible_collections.lvs.ha_web.plugins.module_utils._application import live
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace
 from ansible_collections.lvs.ha_web.plugins.module_utils._quarantine import standing
@@ -23,6 +24,8 @@ from .store import Version
 # Beside the applications, the subject of which servers compare versions.
 TASKS = ""
 MAINTENANCE = "its application is in maintenance"
+# The reasons that are no fault, and the state of a task with each.
+INTENDED = {MAINTENANCE: "maintenance", _copy.REASON: "off"}
 
 
 def own_versions(known: Settings) -> dict[str, Version]:
@@ -56,6 +59,8 @@ def outdated(known: Settings) -> str:
 
 def hindrance(known: Settings, name: str) -> str:
     """Of an application's tasks and workers; without a name, of the cluster's tasks."""
+    if _copy.is_copy():
+        return _copy.REASON
     if (own := standing()).doubt or "web" in own.tiers:
         return f"{known.host} {own.doubt or 'is in quarantine'}"
     # Where its update has stopped, a server that is alone does what it can.

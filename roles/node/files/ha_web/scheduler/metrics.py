@@ -35,8 +35,9 @@ class Report(NamedTuple):
         """A failure stays one while the next run lasts."""
         if not self.row:
             return "unknown"
+        if self.reason in fitness.INTENDED:
+            return fitness.INTENDED[self.reason]
         states = {
-            "maintenance": self.reason == fitness.MAINTENANCE,
             "late": self.late,
             "lost": self.row.lost and not self.row.running,
             "failed": self.row.last and self.row.last.problem,

@@ -13,6 +13,7 @@ import time
 from collections.abc import Iterator
 from contextlib import suppress
 
+from ansible_collections.lvs.ha_web.plugins.module_utils._copy import is_copy
 from ansible_collections.lvs.ha_web.plugins.module_utils._galera import layout as database
 from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs import layout as bricks
 from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import TEXTFILES, UNEXPORTED, gauge, metric, publish
@@ -103,6 +104,7 @@ def report(settings: Settings) -> Iterator[str]:
     yield disks.read_only() + clock.text()
     yield from _file_systems()
     yield _certificates()
+    yield gauge("ha_web_copy", "Whether this host is one of a copy of another site.", int(is_copy()))
     vips = [vip for vip, hosts in settings["vips"].items() if settings["host"] in hosts]
     addresses, fresh = notify.addresses() if vips else {}, time.time() - _FRESH_S
     yield metric("ha_web_holds", "gauge", "A VIP of this host.", [({"vip": x}, 1) for x in vips if x in addresses])

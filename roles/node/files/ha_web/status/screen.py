@@ -8,6 +8,8 @@ import time
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from ansible_collections.lvs.ha_web.plugins.module_utils._copy import REMEDY
+
 from ..monitor.findings.model import some
 
 # Of the rows of a part, of faults, and of the consequences of each.
@@ -19,6 +21,7 @@ def screen(summary: Summary, everything: bool = False) -> Iterator[str]:
     most = None if everything else _MOST
     parts = {
         "hosts": [_by_state(summary["hosts"])],
+        "copy": _copy(summary["copy"]),
         "VIPs": _alike(
             {vip: f"on {' and '.join(hosts) or 'no host that answers'}" for vip, hosts in summary["vips"].items()}
         ),
@@ -69,6 +72,10 @@ def _alike(rows: Mapping[str, str]) -> list[str]:
 
 def _date(moment: float) -> str:
     return time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(moment))
+
+
+def _copy(hosts: list[str]) -> list[str]:
+    return [f"on {some(hosts)}: no tasks, workers, applications' mail, heartbeat or backups", REMEDY] if hosts else []
 
 
 def _floating(one: Summary) -> str:

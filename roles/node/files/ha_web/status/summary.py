@@ -26,6 +26,7 @@ def summary(settings: Settings, scrapes: Scrapes, now: float) -> dict[str, Any]:
         "at": now,
         "host": settings["host"],
         "hosts": {name: reach(known.seen(name)).replace("ok", "up") for name in reports},
+        "copy": [name for name, one in reports.items() if one.one("ha_web_copy")],
         "vips": {
             vip: [x for x in hosts if reports[x].one("ha_web_holds", vip=vip)]
             for vip, hosts in settings["vips"].items()

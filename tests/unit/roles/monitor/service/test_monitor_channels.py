@@ -18,6 +18,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import parse_qsl, urlsplit
 
 import pytest
+from ansible_collections.lvs.ha_web.plugins.module_utils import _copy
 from ha_web.monitor.findings import findings
 from ha_web.monitor.heartbeat import Beat, Heart, figures
 from ha_web.monitor.mailer import Mailer, greeting
@@ -319,7 +320,7 @@ class Site:
         scrapes = {**well(), **{(host, "node"): seen(local(x)) if x else DEAD for host, x in texts.items()}}
         self.outside.got.clear()
         beat = Heart(known, known.heartbeat).beat(scrapes)
-        assert len(self.outside.got) == (not beat.stopped)
+        assert len(self.outside.got) == (not beat.stopped and not _copy.is_copy())
         return beat
 
 
@@ -361,6 +362,11 @@ def test_heartbeat_goes_on_in_maintenance(site):
     site.vip.status = 503
     closed = 'ha_web_maintenance{application="blog"} 1\nha_web_site_recent_requests{site="blog",result="nginx"} 1\n'
     assert site.beat("lvs2", dict.fromkeys(("web1", "web2"), cluster.WEB + closed)) == Beat()
+
+
+def test_copy_sends_no_heartbeat(site, tmp_path, monkeypatch):
+    monkeypatch.setattr(_copy, "MARK", str(tmp_path))
+    assert (site.beat("lvs2"), site.outside.got) == (Beat(), [])
 
 
 def test_heartbeat_that_is_not_taken(site):
