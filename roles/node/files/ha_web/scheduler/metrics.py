@@ -63,7 +63,7 @@ class Writer:
         self._written, self._again = texts, time.monotonic() + _EVERY_S
         now = metric("ha_web_scheduler_timestamp_seconds", "gauge", "When this was written.", [({}, int(time.time()))])
         with suppress(OSError, LookupError):
-            nginx = (-1, grp.getgrnam("www-data").gr_gid)
+            nginx = (-1, grp.getgrnam("ha-web-nginx").gr_gid)
             replace(str(settings.RUN / "output"), texts[1], 0o640, durable=False, owner=nginx)
         publish(TEXTFILE, now + texts[0])
 
