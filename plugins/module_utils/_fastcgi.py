@@ -8,11 +8,14 @@ import socket
 import struct
 from collections.abc import Iterator, Mapping
 
+from . import _bounded
+
 _VERSION, _REQUEST = 1, 1
 _BEGIN, _END, _PARAMS, _STDIN, _STDOUT, _STDERR = 1, 3, 4, 5, 6, 7
 _HEADER = struct.Struct(">BBHHBx")
 _RESPONDER = struct.pack(">HB5x", 1, 0)
 _MOST = 65535
+LONGEST = 8 << 20
 
 
 class FastCgiError(Exception):
@@ -22,19 +25,21 @@ class FastCgiError(Exception):
 def ask(endpoint: str, parameters: Mapping[str, str], timeout: float = 10.0) -> tuple[int, str]:
     """Run a script in a pool that listens at ``endpoint``, a path or ``host:port``; return the status and the body.
 
+    No more than ``LONGEST`` bytes are read: a script may print in a loop. Its body then breaks off.
+
     Raises:
         FastCgiError: nobody listens there, the answer takes longer than ``timeout`` seconds, or is none.
     """
     try:
         with _connect(endpoint, timeout) as connection:
             connection.sendall(request(parameters))
-            received = b"".join(iter(lambda: connection.recv(_MOST), b""))
+            received = _bounded.stream(connection, 2 * LONGEST, timeout).read(LONGEST)
     except OSError as error:
         raise FastCgiError(f"{endpoint}: {error.strerror or error}") from error
     output, errors = answer(received)
     head, separator, body = output.partition(b"\r\n\r\n")
     if not separator:
-        raise FastCgiError(f"{endpoint}: no answer. {errors.decode(errors='replace').strip()}".strip())
+        raise FastCgiError(f"{endpoint}: no answer. {errors[-2000:].decode(errors='replace').strip()}".strip())
     headers = dict(line.lower().partition(b":")[::2] for line in head.split(b"\r\n"))
     status = headers.get(b"status", b"200").strip()[:3]
     if not status.isdigit():
@@ -52,12 +57,12 @@ def request(parameters: Mapping[str, str]) -> bytes:
 
 def answer(received: bytes) -> tuple[bytes, bytes]:
     """What came over both of its streams. Raises FastCgiError if the connection ended before the answer did."""
-    streams: dict[int, bytes] = {}
+    streams: dict[int, bytearray] = {}
     for kind, data in _records(received):
-        streams[kind] = streams.get(kind, b"") + data
-    if _END not in streams:
+        streams.setdefault(kind, bytearray()).extend(data)
+    if _END not in streams and len(received) < LONGEST:
         raise FastCgiError("the answer is not complete: was the worker ended, or is this no FastCGI?")
-    return streams.get(_STDOUT, b""), streams.get(_STDERR, b"")
+    return bytes(streams.get(_STDOUT, b"")), bytes(streams.get(_STDERR, b""))
 
 
 def _records(received: bytes) -> Iterator[tuple[int, bytes]]:

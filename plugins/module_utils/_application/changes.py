@@ -14,6 +14,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import IO, Any, NamedTuple
 
+from .._trees import below
 from .model import CHANGES, LITTER, is_below
 
 _CHUNK = 1 << 20
@@ -88,14 +89,18 @@ def digests(files: Iterable[tuple[str, str]], paths: Collection[str], ignored: C
 def in_folder(folder: Path, paths: Iterable[str]) -> Iterator[tuple[str, str]]:
     """Yield name and digest of each file at these paths. No link is followed."""
     for path in paths:
-        place = folder / path
-        if place.is_symlink():
-            yield path, "link"
-        elif place.is_dir():
-            yield from in_folder(folder, (f"{path}/{name}" for name in os.listdir(place) if not LITTER.fullmatch(name)))
-        elif place.is_file():
-            with place.open("rb") as content:
-                yield path, _digest(content)
+        top = folder / path
+        inner = below(str(top), lambda one: not LITTER.fullmatch(one.name)) if _is_folder(top) else ()
+        for place in (top, *map(Path, inner)):
+            if place.is_symlink():
+                yield str(place.relative_to(folder)), "link"
+            elif place.is_file():
+                with place.open("rb") as content:
+                    yield str(place.relative_to(folder)), _digest(content)
+
+
+def _is_folder(place: Path) -> bool:
+    return not place.is_symlink() and place.is_dir()
 
 
 def in_archive(archive: IO[bytes], paths: Collection[str]) -> Iterator[tuple[str, str]]:

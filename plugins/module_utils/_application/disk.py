@@ -7,39 +7,58 @@ from __future__ import annotations
 import ctypes
 import errno
 import os
-import shutil
+import select
 import subprocess
 import tarfile
 from collections.abc import Iterable, Iterator
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from pathlib import Path
-from tempfile import TemporaryFile
-from typing import Any
+from typing import IO, Any
 
+from .. import _trees
 from .model import ReleaseError
 
 _AT_FDCWD, _RENAME_EXCHANGE = -100, 2
 _CHUNK = 1 << 20
+# Once we are gone it reads for us: a command that outlives its run, and what that leaves, must not die of writing.
+_HEIR = ["setsid", "--fork", "sh", "-c", "read -r _ <&1; exec cat >/dev/null"]
 
 
 def run(command: list[str], lines: int = 10, **how: Any) -> str:
     """Return the last lines that a command has said; raise ReleaseError with them where it fails."""
-    # Into a file: of a pipe, one would wait for all that the command has left running.
-    with TemporaryFile(dir="/dev/shm") as said:
+    with _pipe() as (output, written), _pipe() as (is_gone, _held):
+        subprocess.run(_HEIR, stdin=output, stdout=is_gone, stderr=subprocess.DEVNULL, cwd="/", check=True)
         how = {"stdin": subprocess.DEVNULL, **how}
-        done = subprocess.run(command, stdout=said, stderr=said, check=False, **how)
-        said.seek(max(0, said.seek(0, os.SEEK_END) - _CHUNK))
-        words = "\n".join(said.read().decode(errors="replace").strip().splitlines()[-lines:])
-    if done.returncode:
-        raise ReleaseError(f"{words or 'nothing'} (status {done.returncode})")
+        with subprocess.Popen(command, stdout=written, stderr=written, **how) as process:
+            written.close()
+            words = "\n".join(_tail(process, output).decode(errors="replace").strip().splitlines()[-lines:])
+    if process.returncode:
+        raise ReleaseError(f"{words or 'nothing'} (status {process.returncode})")
     return words
 
 
+@contextmanager
+def _pipe() -> Iterator[tuple[IO[bytes], IO[bytes]]]:
+    ends = os.pipe()
+    with open(ends[0], "rb", buffering=0) as reader, open(ends[1], "wb", buffering=0) as writer:
+        yield reader, writer
+
+
+def _tail(process: subprocess.Popen[bytes], output: IO[bytes]) -> bytearray:
+    """What it has left running is not waited for."""
+    said, runs = bytearray(), True
+    while runs:
+        runs = process.poll() is None
+        if select.select([output], [], [], 0.1 if runs else 0)[0]:
+            if not (more := output.read(_CHUNK)):
+                break
+            said += more
+            del said[:-_CHUNK]
+    return said
+
+
 def remove(path: Path) -> None:
-    if not path.is_symlink() and path.is_dir():
-        shutil.rmtree(path)
-    else:
-        path.unlink(missing_ok=True)
+    _trees.remove(path)
 
 
 def exchange(one: Path, other: Path) -> None:
@@ -83,9 +102,4 @@ def _is_same(members: tarfile.TarFile, member: tarfile.TarInfo, file: Path) -> b
 
 def links_below(folder: str) -> Iterator[str]:
     """None is followed, nor asked what it leads to: that may be storage that does not answer."""
-    with os.scandir(folder) as entries:
-        for one in entries:
-            if one.is_symlink():
-                yield one.path
-            elif one.is_dir():
-                yield from links_below(one.path)
+    return (one.path for one in _trees.below(folder) if one.is_symlink())

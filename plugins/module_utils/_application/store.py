@@ -17,6 +17,7 @@ from collections.abc import Collection, Iterator
 from pathlib import Path
 
 from .._atomic_write import flush, replace
+from .._trees import below
 from . import changes
 from .changes import Changes, holder
 from .disk import links_below, remove, run
@@ -152,7 +153,7 @@ def _pack(application: Application, release: str, file: str) -> None:
     folder, overlaid = Path(application.folder(release)), set(Overlay(application, release).paths)
     with open(os.open(file, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as written:
         with tarfile.open(fileobj=written, mode="w:gz", compresslevel=3) as new:
-            for name in _names(folder, "", {*overlaid, *lent(application, release), MARK, PAGES}):
+            for name in _names(folder, {*overlaid, *lent(application, release), MARK, PAGES}):
                 # Else two names of one file would become a hard link.
                 new.inodes.clear()  # type: ignore[attr-defined]
                 new.add(folder / name, name, recursive=False)
@@ -163,11 +164,6 @@ def _pack(application: Application, release: str, file: str) -> None:
         os.fsync(written.fileno())
 
 
-def _names(top: Path, folder: str, skipped: Collection[str]) -> Iterator[str]:
-    with os.scandir(top / folder) as listing:
-        entries = sorted(listing, key=lambda one: one.name)
-    for one in entries:
-        if (name := os.path.join(folder, one.name)) not in skipped:
-            yield name
-            if one.is_dir(follow_symlinks=False):
-                yield from _names(top, name, skipped)
+def _names(top: Path, skipped: Collection[str]) -> Iterator[str]:
+    start = len(f"{top}/")
+    return (one.path[start:] for one in below(str(top), lambda one: one.path[start:] not in skipped))

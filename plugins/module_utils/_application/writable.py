@@ -14,6 +14,7 @@ from pathlib import Path, PurePosixPath
 
 from .._owners import Owner, give
 from .._shares.mirror import OF_THE_SERVER
+from .._trees import below
 from .._users import acting_as, owner_of
 from .model import ReleaseError
 
@@ -119,11 +120,6 @@ def _copy_file(file: Path, place: Path, update: bool) -> bool:
     return True
 
 
-def _below(folder: str, top: bool = True) -> Iterator[os.DirEntry[str]]:
-    with os.scandir(folder) as entries:
-        for one in entries:
-            if not (top and one.name in OF_THE_SERVER):
-                yield one
-                if one.is_dir(follow_symlinks=False):
-                    with suppress(FileNotFoundError):
-                        yield from _below(one.path, top=False)
+def _below(folder: str) -> Iterator[os.DirEntry[str]]:
+    skipped = {os.path.join(folder, name) for name in OF_THE_SERVER}
+    return below(folder, lambda one: one.path not in skipped)

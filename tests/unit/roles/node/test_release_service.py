@@ -9,12 +9,13 @@ import os
 import shutil
 import signal
 import socket
+import struct
 import subprocess
 import sys
 import tarfile
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
+from contextlib import ExitStack, closing, suppress
 from pathlib import Path
 from urllib.parse import quote
 
@@ -23,6 +24,8 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._application import dec
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import ReleaseError
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._release import dashboard
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._release.plan import listed, refuse_minority
+from ha_web.releases.line import call
+from ha_web.releases.settings import load
 from lab.report import wait_for
 from unit.support.servers import Servers
 
@@ -304,6 +307,26 @@ def test_changes_are_fetched_into_the_source_and_reach_new_servers(site: Service
     assert (made["kept"], site.plugins("abcd")) == ({}, {"new": "1", "third": "2"})
 
 
+def test_callers_without_the_key_keep_nobody_out(site: Services) -> None:
+    settings = load(f"{site.folder}/b.json")
+    with ExitStack() as held, closing(call(settings, "a")) as early:
+        for number in range(300):
+            one = held.enter_context(socket.create_connection((HOSTS["a"], site.port), 30, (HOSTS["a"], 0)))
+            assert one.recv(16)
+            one.sendall((bytes(16) + struct.pack(">I32sx", 1000, b""))[: number % 54])
+        assert early.ask("look", name="shop")["release"]
+        assert not site.install("new", "1")
+    assert site.plugins() == {"old": "1", "new": "1"}
+
+
+def test_tree_of_any_depth_that_was_left_stops_no_release(site: Services) -> None:
+    site.settle()
+    subprocess.run(["mkdir", "-p", "deep/" + "a/" * 2500], cwd=site.folder, check=True)
+    (site.folder / "deep").rename(store.part(site.application("b")))
+    site.run("new", "2")
+    assert site.read(hosts="abc") == "222"
+
+
 def test_nothing_that_php_hands_over_is_trusted(site: Services) -> None:
     one = ["plugins/x"]
     refused = [
@@ -319,6 +342,7 @@ def test_nothing_that_php_hands_over_is_trusted(site: Services) -> None:
         (site.request(one, {"plugins/x/a": "whole"})[:-3], "not whole"),
         (site.request(one, {"plugins/x/a": "whole"})[:-1], "not whole"),
         (site.request(one, {})[:-1] + b"99999999999 plugins/x/a\n", "more than 1 GiB"),
+        *((site.request(one, {f"plugins/x/{name}": ""}), "too deep") for name in ("a/" * 1200 + "x", "x" * 256)),
         (site.request(one, {}, application="other"), "may not change the application"),
         (site.request(one, {}, by="\x1b[2J"), "not plain text"),
         *((text, "not whole") for text in (b"", b"[]\n", b"{}\n", b"\xff\n", b"[" * 100_000 + b"\n")),

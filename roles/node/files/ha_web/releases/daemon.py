@@ -22,12 +22,15 @@ from . import install, member
 from .follow import Outcome, follow
 from .heartbeats import Heartbeats
 from .line import Line
+from .lobby import Lobby
 from .settings import Settings, load
 
 _EVERY_S, _AGAIN_S = 1, 15
 # After a boot: how long it waits for the last server, and for the one that makes a majority.
 _ALL_S, _MAJORITY_S = 3, 15
+# At once, for the other servers, and for each user of this one.
 _MOST_CHILDREN = 16
+_SERVERS = -1
 # From the priority of its unit to that of PHP's workers.
 _NICER = 10
 _IP_FREEBIND = 15
@@ -54,7 +57,9 @@ class Daemon:
         self._servers.listen()
         self._dashboards.listen()
         self._heartbeats = Heartbeats(settings, self._udp)
-        self._children: dict[socket.socket, set[int]] = {self._servers: set(), self._dashboards: set()}
+        self._lobby = Lobby(settings.key)
+        # For whom each works.
+        self._children: dict[int, int] = {}
         self._follower, self._outcome = 0, Outcome.CURRENT
         self._is_behind = False
         self._compared: object = None
@@ -69,23 +74,35 @@ class Daemon:
         self._reap()
         if not self._follower:
             self._follow()
-        open_to = [one for one, its in self._children.items() if len(its) < _MOST_CHILDREN]
-        for ready in select.select([self._udp, *open_to], [], [], max(self._beat - time.monotonic(), 0))[0]:
-            if ready is self._udp:
-                self._heartbeats.receive()
-            else:
-                self._accept(ready)
+        callers = [self._servers, *self._lobby.waiting()] if self._has_room(_SERVERS) else []
+        wait_s = max(self._beat - time.monotonic(), 0)
+        for ready in select.select([self._udp, self._dashboards, *callers], [], [], wait_s)[0]:
+            with suppress(OSError):
+                self._attend(ready)
 
-    def _accept(self, listener: socket.socket) -> None:
+    def _attend(self, ready: socket.socket) -> None:
         settings = self._settings
-        with suppress(OSError):
-            connection, source = listener.accept()
-            with connection:
-                if listener is self._dashboards:
+        if ready is self._udp:
+            self._heartbeats.receive()
+        elif ready is self._dashboards:
+            with ready.accept()[0] as connection:
+                if self._has_room(uid := install.user_of(connection)):
                     work = partial(install.serve, settings, connection, self._heartbeats.heard())
-                    self._children[listener].add(self._fork(work))
-                elif source[0] in settings.hosts.values():
-                    self._children[listener].add(self._fork(partial(_serve, settings, connection)))
+                    self._children[self._fork(work)] = uid
+                else:
+                    connection.send(b'{"error": "too many changes are under way. Try again later."}\n')
+        elif ready is self._servers:
+            connection, source = ready.accept()
+            if source[0] in settings.hosts.values():
+                self._lobby.enter(connection, source[0])
+            else:
+                connection.close()
+        elif self._has_room(_SERVERS) and (line := self._lobby.admit(ready)):
+            with ready:
+                self._children[self._fork(partial(_serve, settings, line))] = _SERVERS
+
+    def _has_room(self, caller: int) -> bool:
+        return sum(one == caller for one in self._children.values()) < _MOST_CHILDREN
 
     def _follow(self) -> None:
         heard, now = self._heartbeats.heard(), time.monotonic()
@@ -108,8 +125,7 @@ class Daemon:
     def _reap(self) -> None:
         with suppress(ChildProcessError):
             while (ended := os.waitpid(-1, os.WNOHANG))[0]:
-                for children in self._children.values():
-                    children.discard(ended[0])
+                self._children.pop(ended[0], None)
                 if ended[0] == self._follower:
                     status = os.waitstatus_to_exitcode(ended[1])
                     self._follower, self._outcome = 0, next((x for x in Outcome if x == status), Outcome.BEHIND)
@@ -123,7 +139,7 @@ class Daemon:
         status = 1
         try:
             os.nice(_NICER)
-            for one in (self._udp, self._servers, self._dashboards):
+            for one in (self._udp, self._servers, self._dashboards, self._lobby):
                 one.close()
             status = work() or 0
         except Exception:
@@ -133,9 +149,9 @@ class Daemon:
             os._exit(status)
 
 
-def _serve(settings: Settings, connection: socket.socket) -> None:
+def _serve(settings: Settings, line: Line) -> None:
     with suppress(ConnectionError, socket.timeout):
-        member.serve(settings, Line(connection, settings.key, calls=False))
+        member.serve(settings, line)
 
 
 def main(file: str = SETTINGS) -> NoReturn:

@@ -13,6 +13,7 @@ from enum import IntEnum
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.lvs.ha_web.plugins.module_utils import _bounded
 from ansible_collections.lvs.ha_web.plugins.module_utils._application import declared, maintenance, page_cache, turn
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, ReleaseError
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.node import Node
@@ -21,7 +22,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import ma
 from .line import Line, call
 from .member import incoming, path_of
 from .settings import Settings
-from .state import state
+from .state import STATE, state
 
 # The controller tells one server after the other when to switch.
 _GRACE_S = 2
@@ -45,7 +46,9 @@ def follow(settings: Settings, peers: Iterable[str]) -> Outcome:
 def _compare(settings: Settings, peer: str, application: Application) -> Outcome:
     try:
         with closing(call(settings, peer)) as line:
-            return _follow(settings, peer, line, application, line.ask("look", name=application.name))
+            if not _bounded.fits(other := line.ask("look", name=application.name), {**STATE, "out": bool}):
+                return Outcome.UNKNOWN
+            return _follow(settings, peer, line, application, other)
     except ReleaseError:
         # It has no such application.
         return Outcome.CURRENT

@@ -21,6 +21,7 @@ from pathlib import Path
 from tempfile import TemporaryFile
 from typing import IO, Any
 
+from ansible_collections.lvs.ha_web.plugins.module_utils import _bounded
 from ansible_collections.lvs.ha_web.plugins.module_utils._application import changes, declared, store
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.changes import Change, Changes
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, ReleaseError
@@ -30,17 +31,20 @@ from . import intake
 from .line import STEP_S, Line, call
 from .settings import Settings
 
-_PHP_S = 60
+# For all that PHP sends.
+_PHP_S, _PHP_BYTES = 300, 2 * intake.MOST_BYTES
 _CREDENTIALS = struct.Struct("iII")
+
+
+def user_of(connection: socket.socket) -> int:
+    return int(_CREDENTIALS.unpack(connection.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, _CREDENTIALS.size))[1])
 
 
 def serve(settings: Settings, connection: socket.socket, heard: Collection[str]) -> None:
     """Answer one request of PHP, with a line of JSON."""
-    connection.settimeout(_PHP_S)
-    uid = _CREDENTIALS.unpack(connection.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, _CREDENTIALS.size))[1]
     try:
-        with connection.makefile("rb") as stream:
-            answer = {"release": _take(settings, stream, uid, heard)}
+        with _bounded.stream(connection, _PHP_BYTES, _PHP_S) as stream:
+            answer = {"release": _take(settings, stream, user_of(connection), heard)}
     except (ReleaseError, OSError) as error:
         print(f"refused a change from a dashboard: {error}", flush=True)
         answer = {"error": str(error)}

@@ -9,7 +9,7 @@ line with its size and its name, and its content. An empty line ends them. Paths
 from __future__ import annotations
 
 import hashlib
-import json
+import os
 import re
 import shutil
 import tarfile
@@ -18,6 +18,7 @@ from fnmatch import fnmatchcase
 from typing import IO, Any, NamedTuple
 from urllib.parse import unquote
 
+from ansible_collections.lvs.ha_web.plugins.module_utils import _bounded
 from ansible_collections.lvs.ha_web.plugins.module_utils._application import changes
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import (
     LITTER,
@@ -26,7 +27,10 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._application.model impo
     is_below,
 )
 
+# Folders count as files.
 MOST_BYTES, MOST_FILES = 1 << 30, 100_000
+# Of a path, and of one name in it.
+_DEEPEST, _LONGEST_PATH, _LONGEST_NAME = 40, 1024, 255
 _LONGEST_HEAD, _LONGEST_LINE, _LONGEST_WORDS = 1 << 20, 4096, 200
 _FILE = re.compile(rb"([0-9]{1,12}) ([!-~]+)\n")
 _BAD_NAME = re.compile(r"(^|/)\.{0,2}(/|$)|[\x00-\x1f\x7f]")
@@ -58,10 +62,10 @@ class _Digesting(NamedTuple):
 
 def head(stream: IO[bytes]) -> Head:
     try:
-        told = json.loads(stream.readline(_LONGEST_HEAD))
+        told = _bounded.message(stream.readline(_LONGEST_HEAD), {"items": dict})
         words = [_words(told[key]) for key in ("application", "release", "label", "by")]
         items = {_words(unquote(path, errors="strict")): _words(item) for path, item in told["items"].items()}
-    except (AttributeError, KeyError, TypeError, ValueError, RecursionError):
+    except (KeyError, ValueError):
         raise ReleaseError("the request is not whole, or a name in it is not plain text in UTF-8.") from None
     return Head(words[0], words[1], words[2], words[3], told.get("migrates") is True, items)
 
@@ -84,14 +88,17 @@ def files(application: Application, stream: IO[bytes], paths: dict[str, str], ar
     # The archive, its copy, and the files.
     room = (shutil.disk_usage(application.home).free - _SPARE) // 3
     found: dict[str, str] = {}
+    folders: set[str] = set()
     total = count = 0
     with tarfile.open(fileobj=archive, mode="w") as members:
         while (line := stream.readline(_LONGEST_LINE)) != b"\n":
             member = _member(line, paths)
-            total, count = total + member.size + _BLOCK, count + 1
+            new = {member.name[:end] for end, one in enumerate(member.name) if one == "/"} - folders
+            folders |= new
+            total, count = total + member.size + _BLOCK * (1 + len(new)), count + 1 + len(new)
             if total > MOST_BYTES or count > MOST_FILES:
                 raise ReleaseError(
-                    f"it has more than {MOST_BYTES >> 30} GiB or {MOST_FILES} files. Put it into the source."
+                    f"it has more than {MOST_BYTES >> 30} GiB or {MOST_FILES} files and folders. Put it in the source."
                 )
             if total > room:
                 raise ReleaseError(f"the disk of {application.home} is too full. Free disk space.")
@@ -114,6 +121,9 @@ def _member(line: bytes, paths: dict[str, str]) -> tarfile.TarInfo:
     member = tarfile.TarInfo(unquote(told[2].decode(), errors="surrogateescape"))
     if _BAD_NAME.search(member.name) or not changes.holder(member.name, paths):
         raise ReleaseError(f"it has a file named {member.name!a}, which no release can have.")
+    names = os.fsencode(member.name).split(b"/")
+    if len(names) > _DEEPEST or sum(map(len, names)) > _LONGEST_PATH or max(map(len, names)) > _LONGEST_NAME:
+        raise ReleaseError(f"the path {member.name[:_LONGEST_WORDS]!a} is too deep or too long for a release.")
     # OPcache takes no script that is younger than two seconds.
     member.size, member.mode, member.mtime = int(told[1]), 0o644, int(time.time()) - 5
     return member

@@ -9,22 +9,24 @@ import json
 import os
 import socket
 import struct
+import time
 from typing import Any, Callable
 
+from ansible_collections.lvs.ha_web.plugins.module_utils import _bounded
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import ReleaseError
 
 from .settings import Settings
 
 CHUNK = 1 << 20
 STEP_S = 240
-_CONNECT_S, _GREETING_S, _DEAD_S = 3, 15, 8
+_CONNECT_S, _GREETING_S, _DEAD_S, _FILE_S = 3, 15, 8, 3600
 _NONCE = 16
 _HEAD = struct.Struct(">I32s")
-_LONGEST = 16 << 20
+_LONGEST, _LONGEST_FIRST = 16 << 20, 4096
 
 
 class Line:
-    """Each method raises OSError where the other server is lost, or is none."""
+    """Each method raises OSError where the other server is lost, or is none. A timeout is that of a whole frame."""
 
     def __init__(self, connection: socket.socket, key: str, calls: bool) -> None:
         self.connection = connection
@@ -33,12 +35,24 @@ class Line:
         for option, value in {**options, socket.TCP_USER_TIMEOUT: _DEAD_S * 1000}.items():
             connection.setsockopt(socket.IPPROTO_TCP, option, value)
         connection.settimeout(_GREETING_S)
-        connection.sendall(own := os.urandom(_NONCE))
-        other = self._read(_NONCE)
-        # A frame fits one place in one direction of one connection.
-        ways = (bytes([calls]) + own + other, bytes([not calls]) + other + own)
-        self._keys = [hmac.digest(key.encode(), one, "sha256") for one in ways]
+        self._key, self._calls, self._own = key.encode(), calls, os.urandom(_NONCE)
+        self._keys: list[bytes] = []
         self._counts = [0, 0]
+        self._received = bytearray()
+        connection.sendall(self._own)
+        if calls:
+            self._greet(_GREETING_S)
+
+    def has_key(self) -> bool:
+        """Tell, without waiting, whether the caller's first frame is here. It is small, and stays to be received."""
+        try:
+            self._greet(0)
+            self._frame(_LONGEST_FIRST, 0)
+        except BlockingIOError:
+            return False
+        finally:
+            self.connection.settimeout(_GREETING_S)
+        return True
 
     def close(self) -> None:
         self.connection.close()
@@ -51,14 +65,17 @@ class Line:
             self.send_file(file)
         answer = self.receive()
         if "error" in answer:
-            raise ReleaseError(answer["error"])
+            raise ReleaseError(str(answer["error"]))
         return answer
 
     def send(self, message: dict[str, Any]) -> None:
         self._send(json.dumps(message).encode())
 
     def receive(self) -> dict[str, Any]:
-        return dict(json.loads(self._receive()))
+        try:
+            return dict(_bounded.message(self._receive(), dict))
+        except ValueError as error:
+            raise ConnectionError(f"its message cannot be read: {error}") from None
 
     def send_file(self, file: int) -> None:
         """Several lines may send one file at once."""
@@ -68,8 +85,10 @@ class Line:
 
     def receive_file(self, write: Callable[[bytes], object]) -> None:
         """Raises ReleaseError where it cannot be written; the line is of use even so."""
-        failure = None
+        failure, end = None, time.monotonic() + _FILE_S
         while chunk := self._receive():
+            if time.monotonic() > end:
+                raise ConnectionError("its file does not end")
             try:
                 failure or write(chunk)
             except OSError as error:
@@ -77,26 +96,51 @@ class Line:
         if failure:
             raise ReleaseError(f"it cannot be stored: {failure.strerror}. Free disk space.")
 
+    def _greet(self, seconds: float) -> None:
+        if not self._keys:
+            other = self._read(_NONCE, time.monotonic() + seconds if seconds else None)
+            del self._received[:_NONCE]
+            # A frame fits one place in one direction of one connection.
+            ways = (bytes([self._calls]) + self._own + other, bytes([not self._calls]) + other + self._own)
+            self._keys = [hmac.digest(self._key, one, "sha256") for one in ways]
+
     def _send(self, data: bytes) -> None:
         self.connection.sendall(_HEAD.pack(len(data), self._signature(0, data)) + data)
+        self._counts[0] += 1
 
     def _receive(self) -> bytes:
-        size, signature = _HEAD.unpack(self._read(_HEAD.size))
-        if size > _LONGEST or not hmac.compare_digest(signature, self._signature(1, data := self._read(size))):
-            raise ConnectionError("it has another key. Run lvs.ha_web.site.")
+        seconds = self.connection.gettimeout() or STEP_S
+        try:
+            self._greet(seconds)
+            data = self._frame(_LONGEST, seconds)
+        finally:
+            self.connection.settimeout(seconds)
+        self._received.clear()
+        self._counts[1] += 1
         return data
 
-    def _signature(self, direction: int, data: bytes) -> bytes:
-        self._counts[direction] += 1
-        return hmac.digest(self._keys[direction], struct.pack(">Q", self._counts[direction]) + data, "sha256")
+    def _frame(self, longest: int, seconds: float) -> bytes:
+        end = time.monotonic() + seconds if seconds else None
+        size, signature = _HEAD.unpack(self._read(_HEAD.size, end))
+        if size <= longest:
+            data = self._read(_HEAD.size + size, end)[_HEAD.size :]
+            if hmac.compare_digest(signature, self._signature(1, data)):
+                return data
+        raise ConnectionError("it has another key. Run lvs.ha_web.site.")
 
-    def _read(self, size: int) -> bytes:
-        data = bytearray()
-        while len(data) < size:
-            if not (more := self.connection.recv(size - len(data))):
+    def _signature(self, direction: int, data: bytes) -> bytes:
+        return hmac.digest(self._keys[direction], struct.pack(">Q", self._counts[direction] + 1) + data, "sha256")
+
+    def _read(self, size: int, end: float | None) -> bytes:
+        """Return the first bytes, and keep them. Without an end it raises BlockingIOError rather than wait."""
+        while len(self._received) < size:
+            if end and time.monotonic() >= end:
+                raise socket.timeout("timed out")
+            self.connection.settimeout(max(end - time.monotonic(), 0.001) if end else 0)
+            if not (more := self.connection.recv(min(size - len(self._received), CHUNK))):
                 raise ConnectionError("it has closed the connection")
-            data += more
-        return bytes(data)
+            self._received += more
+        return bytes(self._received[:size])
 
 
 def call(settings: Settings, host: str) -> Line:

@@ -9,6 +9,8 @@ from typing import Any
 from ansible_collections.lvs.ha_web.plugins.module_utils._application import declared, live, maintenance
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application
 
+STATE = {"release": str, "serial": int, "before": [str], "declared": str, "maintenance": {"serial": int, "page": str}}
+
 
 def state(application: Application) -> dict[str, Any]:
     release = live.release(application)

@@ -7,6 +7,7 @@ from __future__ import annotations
 import grp
 import os
 import pwd
+import re
 import signal
 import subprocess
 import sys
@@ -22,6 +23,8 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._application.model impo
 
 _LINES, _CHARACTERS = 20, 2000
 _POLL_S = 0.1
+# The journal takes it for the line's level, and writes an emergency to all terminals.
+_LEVEL = re.compile(r"^(?:[ \t\r]*<[0-9]+>)+")
 
 
 class Process:
@@ -98,7 +101,7 @@ class Process:
             text = masked(line.decode(errors="replace").replace("\0", ""))
             self._lines.append(text)
             with suppress(OSError):
-                os.write(sys.stdout.fileno(), text.encode())
+                os.write(sys.stdout.fileno(), _LEVEL.sub("", text).encode())
 
 
 class Termination:
