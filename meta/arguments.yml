@@ -434,7 +434,7 @@ backup_restore:
       default: false
       mistaken: [restore_all]
     restore_from:
-      description: A backup's ID or date. By default the newest.
+      description: A backup's ID, or the UTC date of one of this cluster. By default its newest.
       mistaken: [date, snapshot, backup_id, restore_date, restore_id, restore_snapshot, restore_backup]
     restore_into:
       description: Another database or folder to restore into.
@@ -469,6 +469,11 @@ backups:
       type: bool
       default: false
       mistaken: [prove, proof, verify, verify_now]
+    prune_now:
+      description: Remove old backups. For a repository by C(ssh:), it logs in to that server as you.
+      type: bool
+      default: false
+      mistaken: [prune]
     <<: *restores
   borrows: *site
   instead: *of_backups

@@ -18,15 +18,18 @@ options:
   operation:
     description:
       - V(look) reads what the server knows of backups. V(connect) opens the repository.
-      - V(list), V(backup) and V(prove) are those of the command C(ha-web-backup).
+      - V(list), V(backup), V(prove) and V(prune) are those of the command C(ha-web-backup).
+      - V(expire) removes old backups of O(site) from an append-only repository, on the server that has it.
       - V(find) chooses a backup of the whole site. V(plan) says what a restore would do, or refuses it.
       - V(save) backs up what the plan overwrites. V(begin) and V(end) keep visitors and backups away in between.
       - V(dump) brings a dump to the controller, V(folder) restores files, V(applications) releases and secrets.
     type: str
-    choices: [look, connect, list, backup, prove, find, plan, save, begin, dump, folder, applications, end]
+    choices: [look, connect, list, backup, prove, prune, expire, find, plan, save, begin, dump, folder, applications,
+              end]
     required: true
   settings: {description: As JSON from P(lvs.ha_web.role#lookup)., type: str, required: true}
   create: {description: Whether V(connect) creates a repository that does not exist., type: bool, default: false}
+  site: {description: From V(look)., type: str}
   request: {description: What V(find) and V(plan) are to restore., type: dict}
   plan: {description: From V(plan)., type: dict}
   item: {description: One of the plan's databases or folders., type: dict}
@@ -77,14 +80,14 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, ReleaseError
-from ansible_collections.lvs.ha_web.plugins.module_utils._backup import jobs, repository, restore, status
+from ansible_collections.lvs.ha_web.plugins.module_utils._backup import jobs, repository, restore, retention, status
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.model import SETTINGS, BackupError, Settings
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.plan import Item, Plan, Request, plan, preview
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.restic import opened
 from ansible_collections.lvs.ha_web.plugins.module_utils._copy import is_copy
 
 READING = ["look", "connect", "list", "find", "plan"]
-OPERATIONS = [*READING, "backup", "prove", "save", "begin", "dump", "folder", "applications", "end"]
+OPERATIONS = [*READING, "backup", "prove", "prune", "expire", "save", "begin", "dump", "folder", "applications", "end"]
 
 
 def connect(settings: Settings, create: bool, check_mode: bool) -> dict[str, Any]:
@@ -132,8 +135,8 @@ def read(settings: Settings, given: Mapping[str, Any], check_mode: bool) -> dict
 def change(settings: Settings, given: Mapping[str, Any]) -> dict[str, Any]:
     operation = given["operation"]
     applications = [Application(**one) for one in json.loads(given["applications"] or "{}").values()]
-    if operation in ("backup", "prove"):
-        return {"report": (jobs.back_up if operation == "backup" else jobs.prove)(settings, lambda _line: None)}
+    if job := {"backup": jobs.back_up, "prove": jobs.prove, "prune": lambda one, _say: jobs.prune(one)}.get(operation):
+        return {"report": job(settings, lambda _line: None)}
     if operation == "save":
         return {"report": restore.save_first(settings, Plan.of(given["plan"]))}
     if operation in ("begin", "end"):
@@ -155,6 +158,7 @@ def main() -> None:
             "operation": {"type": "str", "choices": OPERATIONS, "required": True},
             "settings": {"type": "str", "required": True, "no_log": True},
             "create": {"type": "bool", "default": False},
+            "site": {"type": "str"},
             "request": {"type": "dict"},
             "plan": {"type": "dict"},
             "item": {"type": "dict"},
@@ -168,6 +172,9 @@ def main() -> None:
     given, umask = module.params, os.umask(0o022)
     try:
         settings = Settings(**json.loads(given["settings"]))
+        if given["operation"] == "expire":
+            changed, report = retention.prune(settings, given["site"], module.check_mode)
+            module.exit_json(changed=changed, report=report)
         if given["operation"] in READING:
             module.exit_json(**read(settings, given, module.check_mode))
         module.exit_json(**{"changed": True, **({} if module.check_mode else change(settings, given))})

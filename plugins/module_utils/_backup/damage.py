@@ -13,7 +13,7 @@ from functools import partial
 from . import scratch
 from .catalogue import Catalogue, words
 from .model import BackupError
-from .restic import Restic
+from .restic import PACK_LOST, Restic
 
 _AGAIN = "and run ha-web-backup repair again."
 
@@ -27,10 +27,12 @@ def drop_packs(restic: Restic) -> None:
 
 
 def _drop(restic: Restic, packs: list[str]) -> None:
-    if packs and "packs" not in _repairs(restic):
+    if packs and (restic.settings.append_only or "packs" not in _repairs(restic)):
         files = ", ".join(f"data/{one[:2]}/{one}" for one in packs)
         text = f"These files of the repository {restic.settings.shown} are damaged: {files}."
         raise BackupError(text, f"This restic cannot remove them. Move them out of the repository, {_AGAIN}", "damaged")
+    if restic.settings.append_only:
+        return
     if packs:
         # It saves what is sound in them, and leaves copies where it runs.
         with scratch.folder(restic.settings) as folder:
@@ -52,6 +54,8 @@ def _damaged_packs(restic: Restic, check: list[str]) -> list[str] | None:
     except BackupError as error:
         if error.cause != "damaged":
             raise
+        if restic.settings.append_only and PACK_LOST.search(error.details):
+            raise BackupError(error.text, f"Run restic rebuild-index on its server, {_AGAIN}", "damaged") from None
         named = set(re.findall(r"\b[0-9a-f]{8}", error.details))
         suspects = [one for one in restic.run("list", "packs").output.split() if one[:8] in named]
         return [one for one in suspects if restic.patiently(partial(_hash, restic, one)) != one]
@@ -72,7 +76,8 @@ def refuse_losses(restic: Restic, found: Catalogue) -> None:
         ours = {one.id: f"{words(one.tags.get('part', 'the rest'))} of {one.date} UTC" for one in found.snapshots}
         listed = ", ".join(f"{one[:8]} ({ours.get(one, 'not made by ha-web-backup')})" for one in lost)
         text = f"A new backup was made, but older snapshots have lost data that the site no longer has: {listed}."
-        forget = f"ha-web-backup restic forget {' '.join(one[:8] for one in lost)}"
+        forget = f"restic forget {' '.join(one[:8] for one in lost)}"
+        forget = f"{forget} on its server" if restic.settings.append_only else f"ha-web-backup {forget}"
         remedy = f"Restore from them what you still need, then run {forget}, and ha-web-backup prove."
         raise BackupError(text, remedy, "damaged")
 

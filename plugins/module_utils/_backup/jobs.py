@@ -13,7 +13,7 @@ from .._atomic_write import replace
 from .._copy import is_copy
 from . import damage, proof, repeat, repository, status
 from .catalogue import COMPLETE, DAMAGE, PARTIAL, PROOF, Catalogue, tags
-from .model import PLAYBOOK, REPAIR, BackupError, Settings, count, not_set_up
+from .model import PLAYBOOK, PRUNE, REPAIR, BackupError, Settings, count, not_set_up
 from .restic import Restic, opened
 from .save import Saving
 
@@ -109,6 +109,8 @@ def refresh(settings: Settings) -> str:
 
 def prune(settings: Settings) -> str:
     """It needs no room in the repository but for its lock and a new index."""
+    if settings.append_only:
+        raise BackupError("No host can remove anything from this repository.", f"Run {PRUNE}.")
     with opened(settings) as restic:
         restic.identity()
         said = repository.prune(restic, look(restic), site_of(settings), "--max-repack-size=0")
@@ -124,6 +126,9 @@ def forget(settings: Settings, site: str) -> str:
         snapshots = [one.id for one in repository.catalogue(restic).snapshots if one.site == site]
         if not snapshots:
             raise BackupError(f"The repository has no site {site}.", "See ha-web-backup list.")
+        if settings.append_only:
+            remedy = f"On its server, run: restic forget --prune {' '.join(one[:8] for one in snapshots)}"
+            raise BackupError("No host can remove anything from this repository.", remedy)
         repository.remove(restic, snapshots)
         return f"Removed all backups of {site}."
 

@@ -23,6 +23,7 @@ PROGRAM = "/usr/local/sbin/ha-web-backup"
 # The server that a proof loads dumps into runs as this user.
 USER = "ha-web-backup"
 PLAYBOOK = "lvs.ha_web.backups"
+PRUNE = f"{PLAYBOOK} -e prune_now=true"
 REPAIR = "Check its disk, and run ha-web-backup repair on a web server."
 
 
@@ -46,7 +47,9 @@ class Settings:
     environment_files: dict[str, str] = field(default_factory=dict, repr=False)
     options: dict[str, str] = field(default_factory=dict, repr=False)
     ca_certificate: str = ""
-    # The arguments of ssh that name the server of an sftp repository.
+    # Of one by ssh: its server lets the hosts add to it and take locks, and nothing else.
+    append_only: bool = False
+    # The arguments of ssh that name the server of a repository by ssh or sftp.
     ssh_server: list[str] = field(default_factory=list)
     ssh_key: str = field(default="", repr=False)
     ssh_host_key: str = ""

@@ -5,10 +5,11 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Iterable
 
 from .._atomic_write import replace
 from .catalogue import COMPLETE, TAG, Catalogue, tags
-from .model import BackupError, count
+from .model import PRUNE, BackupError, count
 from .restic import Restic
 
 # A command line has room for many more.
@@ -38,12 +39,19 @@ def prune(restic: Restic, found: Catalogue, site: str, *options: str) -> str:
     """Remove the site's backups that no rule keeps, and say how many. One that has ended since ``found`` stays."""
     if not restic.settings.keep:
         return "All backups are kept."
+    if restic.settings.append_only:
+        return f"Old backups stay until {PRUNE}."
+    ids = expired(restic, found, site)
+    remove(restic, ids, *options)
+    return f"Removed {count(sum(one.id in ids for one in found.backups), 'old backup')}."
+
+
+def expired(restic: Restic, found: Catalogue, site: str, spared: Iterable[str] = ()) -> list[str]:
+    """Return the snapshots that no rule keeps. The complete backups that are ``spared`` stay too."""
     rules = [f"--keep-{rule}={number}" for rule, number in restic.settings.keep.items()]
     chosen = (f"--host={site}", tags({"kind": COMPLETE}), "--group-by=host")
     groups = restic.json("forget", "--dry-run", "--no-lock", *chosen, *rules)
-    expired = found.expired(site, [one["id"] for group in groups or () for one in group["keep"]], time.time())
-    remove(restic, expired, *options)
-    return f"Removed {count(sum(one.id in expired for one in found.backups), 'old backup')}."
+    return found.expired(site, {*spared, *(one["id"] for group in groups or () for one in group["keep"])}, time.time())
 
 
 def remove(restic: Restic, snapshots: list[str], *options: str) -> None:

@@ -19,7 +19,7 @@ from typing import IO, Any, NamedTuple, TypeVar, cast
 
 from .. import _copy
 from .._users import User
-from .model import REPAIR, BackupError, Settings, of_copy
+from .model import PRUNE, REPAIR, BackupError, Settings, of_copy
 from .patterns import literal
 from .scratch import need_room
 
@@ -34,10 +34,11 @@ _READING = ("cat", "dump", "list", "ls", "restore", "snapshots", "stats")
 # sftp has no word for it but "Failure", and restic 0.14 does not find out more.
 _FULL = re.compile(
     r'(?i)no space left|(quota|cap) exceeded|insufficient storage|storage ?full|\(507\)|Write: sftp: "Failure"'
+    r"|too big for remaining disk space"
 )
 _ABSENT = re.compile(r"(?is)unable to open config file.*(no such file|does not exist|not found|\b404\b)")
 _NO_BUCKET = re.compile(r"(?m)^Stat\(<config/>\).*(bucket does not exist|NoSuchBucket)")
-_PACK_LOST = re.compile(r"(?m)^pack \w+: (does not exist|unexpected file size)")
+PACK_LOST = re.compile(r"(?m)^pack \w+: (does not exist|unexpected file size)")
 _DAMAGED = re.compile(
     r"repository contains errors|ciphertext verification failed|(wrong|invalid) data returned|hash does not match"
     r"|\b(blob|id|tree) .*not found|not found in (the )?(index|repository)"
@@ -45,7 +46,9 @@ _DAMAGED = re.compile(
 )
 _PREFIX = re.compile(r"(?m)^(.*(returned error, retrying after \S+|\) failed:)|Fatal:( unable to open config file:)?) ")
 _ADVICE = re.compile("Is there a repository|The repository (contains|is) damaged")
-_NOISE = re.compile(r"Warning: Permanently added|signal interrupt|github\.com/|\s|$")
+_NOISE = re.compile(r"(rclone: )?Warning: Permanently added|.* NOTICE: Config file|signal interrupt|github\.com/|\s|$")
+# What a server is asked to run in place of its forced command. So a key that could run anything works for nothing.
+_UNFORCED = "this-key-has-no-forced-command"
 _SSH = ("BatchMode=yes", "IdentitiesOnly=yes", "ConnectTimeout=20", "ServerAliveInterval=15", "LogLevel=ERROR")
 
 
@@ -85,7 +88,7 @@ class Restic:
             **settings.environment,
             **{name: self.private_file(name, text) for name, text in settings.environment_files.items()},
             "TZ": "UTC",
-            "RESTIC_REPOSITORY": settings.repository,
+            "RESTIC_REPOSITORY": "rclone:forced" if settings.append_only else settings.repository,
             "RESTIC_PASSWORD": settings.password,
         }
         options = {**self._ssh(), **settings.options}
@@ -110,8 +113,10 @@ class Restic:
             known, check = self.private_file("known_hosts", f"* {settings.ssh_host_key}\n"), "yes"
         options = (*_SSH, f"UserKnownHostsFile={known}", f"StrictHostKeyChecking={check}")
         key = self.private_file("ssh_key", settings.ssh_key)
-        words = ["ssh", "-F", "none", "-i", key, *(f"-o{one}" for one in options), *settings.ssh_server, "-s", "sftp"]
-        return {"sftp.command": shlex.join(words)}
+        words = ["ssh", "-F", "none", "-i", key, *(f"-o{one}" for one in options), *settings.ssh_server]
+        if settings.append_only:
+            return {"rclone.program": shlex.join(words), "rclone.args": _UNFORCED}
+        return {"sftp.command": shlex.join([*words, "-s", "sftp"])}
 
     def identity(self) -> str:
         """Open the repository, and return its ID."""
@@ -213,23 +218,27 @@ class Restic:
                         process.wait(20)
                     process.kill()
 
-    def _error(self, errors: str) -> BackupError:
+    def _error(self, errors: str) -> BackupError:  # noqa: PLR0911
         settings = self.settings
         name = f"The repository {settings.shown}"
         if "wrong password" in errors:
             remedy = "Set password in ha_web_backup to one that it has, and run site."
             return BackupError(f"{name} does not take the password.", remedy, "password")
+        if _UNFORCED in errors:
+            remedy = "Restrict it in the server's authorized_keys, as docs/backups.md shows."
+            return BackupError(f"{name} lets ssh_key run any command, and so delete backups.", remedy, "unrestricted")
         if full := [line for line in errors.splitlines() if _FULL.search(line)]:
             if all(settings.state in line for line in full):
                 return BackupError(f"The disk of {settings.state} is full.", "Free space on this server.")
-            remedy = "Give it more room. Or lower keep in ha_web_backup, run site, and run ha-web-backup prune."
+            prune = PRUNE if settings.append_only else "ha-web-backup prune"
+            remedy = f"Give it more room. Or lower keep in ha_web_backup, run site, and run {prune}."
             return BackupError(f"{name} is full.", remedy, "full")
         if _ABSENT.search(errors) or _NO_BUCKET.search(errors):
             return BackupError(f"{name} does not exist.", "Mount its disk, or correct its address.", "absent")
         if "already locked" in errors:
             remedy = "Let the other restic end. The lock of one that has died is removed after 30 minutes."
             return BackupError(f"{name} is locked.", remedy, "locked")
-        if _PACK_LOST.search(errors) or _DAMAGED.search(errors):
+        if PACK_LOST.search(errors) or _DAMAGED.search(errors):
             text, remedy, cause = f"{name} is damaged", REPAIR, "damaged"
         else:
             text, remedy, cause = "restic fails", "Fix that, and try again.", "other"
@@ -246,7 +255,7 @@ class Restic:
 
 def _is_hopeless(errors: str) -> bool:
     """restic would go on trying."""
-    return any(one.search(errors) for one in (_FULL, _NO_BUCKET, _PACK_LOST))
+    return any(one.search(errors) for one in (_FULL, _NO_BUCKET, PACK_LOST))
 
 
 def as_user(user: User) -> list[str]:

@@ -103,7 +103,7 @@ class Saving:
     def _forget_failed(self, part: str) -> None:
         """What an attempt has left would pass for restic's latest. A repository that only appends keeps it."""
         attempts, self._attempts, saved = self._attempts, 0, part in self._saved
-        if attempts > saved:
+        if attempts > saved and not self._settings.append_only:
             with suppress(BackupError):
                 made = [one.id for one in self._earlier(part) if one.tags.get("run") == self._run]
                 if failed := made[:-1] if saved else made:

@@ -14,7 +14,7 @@ from .._fields import quote
 from .._role import Role
 from .._topology.declared.fields import names
 
-_JOBS = ("backup_now", "prove_now")
+_JOBS = ("backup_now", "prove_now", "prune_now")
 _PARTS = ("restore_database", "restore_folder")
 _OPTIONS = ("restore_from", "restore_into", "restore_overwrite")
 _WHAT = "Say what to restore, with -e restore_database=NAME, restore_folder=PATH or restore_site=true."

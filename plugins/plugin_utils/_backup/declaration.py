@@ -28,11 +28,12 @@ _REMEDIES = {
 }
 _KEEP = {"last": 3, "daily": 7, "weekly": 4, "monthly": 6}
 _RULES = ("last", "hourly", "daily", "weekly", "monthly", "yearly")
-_BACKENDS = ("sftp", "rest", "s3", "swift", "b2", "azure", "gs", "rclone")
+_BACKENDS = ("ssh", "sftp", "rest", "s3", "swift", "b2", "azure", "gs", "rclone")
 _USER = r"(?:(?P<user>[\w.][\w.@-]*)@)?"
-_SFTP = (
-    re.compile(rf"sftp://{_USER}(?P<host>\w[\w.-]*|\[[0-9a-fA-F:]+\])(?::(?P<port>[0-9]{{1,5}}))?/.+"),
-    re.compile(rf"sftp:{_USER}(?P<host>\w[\w.-]*)(?P<port>):(?![0-9]+:)(?![^/]*@).+"),
+_BY_SSH = ("ssh:", "sftp:")
+_SERVER = (
+    re.compile(rf"\w+://{_USER}(?P<host>\w[\w.-]*|\[[0-9a-fA-F:]+\])(?::(?P<port>[0-9]{{1,5}}))?/(?P<path>.+)"),
+    re.compile(rf"\w+:{_USER}(?P<host>\w[\w.-]*)(?P<port>):(?![0-9]+:)(?![^/]*@)(?P<path>.+)"),
 )
 _HOST_KEY = re.compile(r"(?:ssh|ecdsa|sk)-[\w@.-]+ AAAA[\w+/=]+")
 _NAME = re.compile(r"[A-Za-z_]\w*", re.ASCII)
@@ -57,6 +58,11 @@ class Declared:
     shares: list[str] | None
 
     @property
+    def server(self) -> dict[str, str]:
+        """The user, host, port and path of a repository by ssh or sftp."""
+        return _server(self.settings.repository)
+
+    @property
     def folder(self) -> str:
         """The repository, if it is a folder of the web servers."""
         return self.settings.repository if self.settings.repository.startswith("/") else ""
@@ -75,12 +81,13 @@ def read(problems: Problems, value: Any) -> Declared | None:
     settings = Settings(
         repository,
         _password(entry),
-        shown=repository if repository.startswith("sftp:") else re.sub(r"://.*@", "://", repository),
+        shown=repository if repository.startswith(_BY_SSH) else re.sub(r"://.*@", "://", repository),
         environment=_texts(entry, "environment", _NAME),
         environment_files=_texts(entry, "environment_files", _NAME),
         options=_texts(entry, "options", _OPTION),
         ca_certificate=_pem(entry, "ca_certificate", "CERTIFICATE"),
         **_ssh(entry, repository),
+        append_only=repository.startswith("ssh:"),
         keep=_keep(entry),
         calendars={job: task.get("calendars", []) for job, task in tasks.items()},
         timeout=timeout,
@@ -104,7 +111,7 @@ def _repository(entry: Entry) -> str:
     backend, colon, rest = text.partition(":")
     if not _LINE.fullmatch(text):
         if not any(key in entry for key in ("repo", "url", "address", "destination")):
-            entry.problem("has no repository.", "Write restic's address of one: sftp:backup@192.0.2.9:/srv/restic.")
+            entry.problem("has no repository.", "Write the address of one: ssh:restic@192.0.2.9:cluster.")
     elif text.startswith("/") or (backend.lower() == "local" and rest.startswith("/")):
         return posixpath.normpath("/" + (text if text.startswith("/") else rest).lstrip("/"))
     elif colon and rest and backend.lower() in _BACKENDS:
@@ -113,8 +120,8 @@ def _repository(entry: Entry) -> str:
         remedy = f"Write an absolute path, or begin with one of: {', '.join(f'{one}:' for one in _BACKENDS)}"
         if backend.lower() in ("http", "https"):
             remedy = "Put rest: or s3: before it."
-        elif backend.lower() in ("ssh", "scp") or "@" in backend:
-            remedy = "Write sftp:USER@HOST:/PATH."
+        elif backend.lower() == "scp" or "@" in backend:
+            remedy = "Write ssh:USER@HOST:PATH, or sftp:USER@HOST:/PATH."
         entry.problem("its repository is no address that restic takes.", remedy)
     return ""
 
@@ -156,15 +163,20 @@ def _pem(entry: Entry, key: str, label: str) -> str:
     return ""
 
 
+def _server(repository: str) -> dict[str, str]:
+    address = next(filter(None, (form.fullmatch(repository) for form in _SERVER)), None)
+    return {**address.groupdict(""), "host": address["host"].strip("[]")} if address else {}
+
+
 def _ssh(entry: Entry, repository: str) -> dict[str, Any]:
-    if not repository.startswith("sftp:"):
+    if not repository.startswith(_BY_SSH):
         for key in (one for one in ("ssh_key", "ssh_host_key") if one in entry and repository):
-            entry.problem(f"{key} is for a repository by sftp.", "Remove it.")
+            entry.problem(f"{key} is for a repository by sftp or ssh.", "Remove it.")
         return {}
-    address = next(filter(None, (form.fullmatch(repository) for form in _SFTP)), None)
-    if not address:
-        remedy = "Write sftp:USER@HOST:/PATH, or with a port sftp://USER@HOST:PORT//PATH. It takes no password."
-        entry.problem("its repository is no address of sftp.", remedy)
+    if not (address := _server(repository)):
+        way = repository.partition(":")[0]
+        remedy = f"Write {way}:USER@HOST:/PATH, or with a port {way}://USER@HOST:PORT//PATH. It takes no password."
+        entry.problem(f"its repository is no address of {way}.", remedy)
         return {}
     if not entry.get("ssh_key"):
         entry.problem("has no ssh_key.", "Give it a private key without a passphrase, which the server lets in.")
@@ -173,7 +185,7 @@ def _ssh(entry: Entry, repository: str) -> dict[str, Any]:
         entry.problem("ssh_host_key is no public key.", "Write the server's, as in /etc/ssh/ssh_host_ed25519_key.pub.")
     named = [word for flag, one in (("-l", address["user"]), ("-p", address["port"])) if one for word in (flag, one)]
     return {
-        "ssh_server": [*named, address["host"].strip("[]")],
+        "ssh_server": [*named, address["host"]],
         "ssh_key": _pem(entry, "ssh_key", "PRIVATE KEY"),
         "ssh_host_key": host_key[0] if host_key else "",
     }

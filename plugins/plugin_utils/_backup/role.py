@@ -64,11 +64,19 @@ def configure(role: Role, *, of_playbook: bool = False, answers: Answers | None 
     return {
         "errors": "",
         "settings": json.dumps(asdict(settings), indent=1),
+        **(_at_server(declared) if given.append_only else {}),
         "packages": [name for name, needed in packages.items() if needed],
         "repository": given.shown,
         "fingerprint": given.fingerprint,
         "secrets": [key for key in ("password", "ssh_key", "environment", "environment_files") if getattr(given, key)],
     }
+
+
+def _at_server(declared: declaration.Declared) -> dict[str, Any]:
+    """The repository's server learns no other secret than the password."""
+    given, server = declared.settings, declared.server
+    settings = model.Settings(server["path"], given.password, shown=given.shown, keep=given.keep)
+    return {"server": server, "server_settings": json.dumps(asdict(settings))}
 
 
 def _together(role: Role, answers: Answers) -> dict[str, Any]:

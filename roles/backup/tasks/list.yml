@@ -23,6 +23,10 @@
       register: __backup_proved
       when: prove_now | default(false) | bool
 
+    - name: Remove old backups
+      ansible.builtin.include_tasks: prune.yml
+      when: prune_now | default(false) | bool
+
     - name: Read the repository
       lvs.ha_web.backup:
         operation: list
@@ -33,5 +37,5 @@
       ansible.builtin.debug:
         msg: "{{ [reports, __backup_keep_outside] | flatten | join('\n\n') | lvs.ha_web.readable }}"
       vars:
-        reports: "{{ [__backup_listed, __backup_made, __backup_proved] | selectattr('report', 'defined')
-          | map(attribute='report') }}"
+        reports: "{{ [__backup_listed, __backup_made, __backup_proved, __backup_pruned | default({}),
+          __backup_expired | default({})] | selectattr('report', 'defined') | map(attribute='report') }}"

@@ -41,7 +41,7 @@ def settings(changes, host="web1", **cluster):
         ({"repository": None, "repo": "/mnt/x"}, "Write repository."),
         ({"repository": "backups/site"}, "Write an absolute path"),
         ({"repository": f"https://me:{SECRET}@example.org/site"}, "Put rest: or s3: before it."),
-        ({"repository": "vault@192.0.2.9:/srv/restic"}, "Write sftp:USER@HOST:/PATH."),
+        ({"repository": "vault@192.0.2.9:/srv/restic"}, "or sftp:USER@HOST:/PATH."),
         ({**SFTP, "repository": "sftp:vault@192.0.2.9:2222:/srv"}, "or with a port"),
         ({**SFTP, "repository": f"sftp:vault:{SECRET}@192.0.2.9:/srv"}, "It takes no password."),
         ({**SFTP, "repository": "sftp:-oProxyCommand=x:/srv"}, "no address of sftp"),
@@ -127,6 +127,8 @@ def test_share_with_the_repository_is_left_out():
     ("address", "server"),
     [
         ("sftp:vault@192.0.2.9:/srv/restic", ["-l", "vault", "192.0.2.9"]),
+        ("ssh:restic@192.0.2.9:cluster", ["-l", "restic", "192.0.2.9"]),
+        ("ssh://restic@192.0.2.9:2222/cluster", ["-l", "restic", "-p", "2222", "192.0.2.9"]),
         ("sftp:box.example.org:restic", ["box.example.org"]),
         ("sftp://u1-sub@[2001:db8::9]:23//srv/restic", ["-l", "u1-sub", "-p", "23", "2001:db8::9"]),
     ],
