@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""From Postfix' listing to findings. The soak mail has Postfix itself."""
+"""From Postfix' listing to findings. test_mail_refusals.py has Postfix itself."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from ha_web.monitor.findings import mail_queue
 from ha_web.monitor.view import Seen
 
 REFUSED = 'connect to "smtp.example.org": Connection refused'
-TYPO = "host smtp.example.org[192.0.2.5] said: 450 4.1.2 Domain not found (in reply to RCPT TO command)"
+TYPO = "only for this recipient: host smtp.example.org[192.0.2.5] said: 450 4.1.2 Domain not found"
 
 
 def mail(arrival, *reasons, **more):

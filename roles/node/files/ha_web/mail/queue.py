@@ -5,15 +5,14 @@
 from __future__ import annotations
 
 import json
-import re
 import subprocess
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import TEXTFILES, gauge, metric, publish
 
-# An unknown domain or a full mailbox is that recipient's affair, and any visitor can type one into a form.
-_OF_RECIPIENT = re.compile(r"\b4\.(1\.[1-36]|2\.[0-2])\b.*RCPT TO", re.DOTALL)
+# So roles/mail/templates/deferrals.j2 begins the reasons that keep no other mail from leaving.
+_OF_RECIPIENT = "only for this recipient:"
 _LONGEST_REASON = 300
 
 
@@ -40,6 +39,6 @@ def _waiting(mails: Iterable[Mapping[str, Any]]) -> Iterator[tuple[int, str]]:
     """Yield the arrival of each, and why it waits. Bounces and what an operator has put on hold do not count."""
     for mail in mails:
         reasons = [one.get("delay_reason", "") for one in mail["recipients"]]
-        reasons = [one for one in reasons if not _OF_RECIPIENT.search(one)]
+        reasons = [one for one in reasons if not one.startswith(_OF_RECIPIENT)]
         if reasons and mail["sender"] != "MAILER-DAEMON" and mail["queue_name"] != "hold":
             yield mail["arrival_time"], max(reasons)

@@ -33,5 +33,5 @@ def find(situation: Situation) -> Iterator[Finding]:
         count = sum(int(nodes[name].by("ha_web_mail_queue_messages").get((), 1)) for name in stuck)
         reason = min(stuck.values())[1].rstrip(".") or "the relay has not been tried"
         text = f"{count} mail{' is' if count == 1 else 's are'} stuck in the queue of {some(list(stuck))}: {reason}."
-        remedy = "Correct ha_web_mail_relay, or wait for the relay. Mail is kept for 30 days; mailq shows it."
+        remedy = "Correct ha_web_mail_relay or your account there, or wait. Mail is kept for 30 days; mailq shows it."
         yield Finding("warning", "mail_queue_stuck", text, remedy, list(stuck), [{}])
