@@ -3,9 +3,12 @@
 """Two entrances behind a router that drops foreign source addresses, each in a network namespace."""
 
 import ctypes
+import os
 import shutil
+import signal
 import socket
 import subprocess
+import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from pathlib import Path
@@ -19,6 +22,24 @@ FILES, SCRIPTS = Path(__file__).with_name("overlay"), Path(ha_web.__file__).with
 HOSTS = {"host1": "203.0.113.11", "host2": "198.51.100.12"}
 VISITOR, FLOATING, VIP = "10.91.9.50", "203.0.113.100", "10.213.0.1"
 WAIT_S = 30
+# There is no systemd here. As the units do it.
+SYSTEMCTL = f"""#!/bin/sh
+case "$*" in
+list-units*) printf 'ha-web-%s.service\\n' firewall handover overlay ;;
+reload*firewall*) nft --file /etc/ha-web/firewall.nft ;;
+reload*) unit=${{3#ha-web-}}; {SCRIPTS}/${{unit%.service}}.sh start ;;
+*) false ;;
+esac
+"""
+FIREWALL = """table inet ha_web; delete table inet ha_web
+table inet ha_web { chain input { type filter hook input priority 0; policy drop; iif lo accept; iif != lo accept; }; }
+"""
+PARAMETERS = "net.ipv4.tcp_fwmark_accept=1\nnet.ipv4.fwmark_reflect=1\nnet.ipv4.conf.all.arp_announce=2\n"
+OWN_NETWORK = "ip route replace default via 172.31.1.1 dev eth0 onlink"
+STATE = """ip -4 route show table all | grep -v broadcast | sort; ip -4 rule | grep -v default | sort
+ip -4 -brief address; ip -oneline link show haweb0; nft --stateless --terse list ruleset | sort
+cd /proc/sys/net/ipv4; grep . *fwmark_accept fwmark_reflect conf/all/arp_announce
+cd conf/haweb0; grep . forwarding accept_local rp_filter"""
 
 
 def run(node, script):
@@ -142,6 +163,65 @@ def test_connections_follow_the_floating_address(connections):
 def test_syn_cookies_work(connections):
     for host in HOSTS:
         run(host, "sysctl -qw net.ipv4.tcp_syncookies=2")
+    exchange(connections(FLOATING))
+
+
+@pytest.fixture(scope="module")
+def keeper(servers, tmp_path_factory):
+    """Of host1."""
+    tools, etc = tmp_path_factory.mktemp("tools"), Path("/etc/netns/host1")
+    for name, text in {"systemctl": SYSTEMCTL, "systemd-notify": "#!/bin/sh\n"}.items():
+        (tools / name).write_text(text)
+        (tools / name).chmod(0o755)
+    (etc / "ha-web/firewall.nft").write_text(FIREWALL)
+    (etc / "sysctl.d").mkdir()
+    (etc / "sysctl.d/60-ha-web-test.conf").write_text(PARAMETERS)
+    with subprocess.Popen(
+        ["ip", "netns", "exec", "host1", SCRIPTS / "keep.sh", "watch"],
+        env={"PATH": f"{tools}:{os.environ['PATH']}", "NOTIFY_SOCKET": ""},
+        start_new_session=True,
+    ) as process:
+        try:
+            wait_until(lambda: "table inet ha_web\n" in run("host1", "nft list tables"))
+            yield
+        finally:
+            os.killpg(process.pid, signal.SIGKILL)
+
+
+def wait_until(holds):
+    deadline = time.monotonic() + WAIT_S
+    while not holds():
+        assert time.monotonic() < deadline
+        time.sleep(0.1)
+
+
+@pytest.mark.parametrize(
+    "damage",
+    [
+        "sysctl -qw net.ipv4.ip_forward=1 net.ipv4.ip_forward=0",
+        "for one in /proc/sys/net/ipv4/conf/*/rp_filter; do echo 1 >$one; done",
+        "sysctl -qw net.ipv4.conf.haweb0.accept_local=0",
+        "sysctl -qw net.ipv4.tcp_fwmark_accept=0",
+        f"ip route flush table main; {OWN_NETWORK}",
+        "ip route flush table local dev haweb0",
+        "ip route flush table 214",
+        "ip rule flush",
+        "ip address flush dev haweb0",
+        "ip address flush dev hawebwg",
+        "ip link set haweb0 down",
+        "ip link set haweb0 mtu 1300",
+        "nft flush ruleset",
+        "nft flush table inet ha_web",
+        "nft flush table inet ha_web_overlay",
+        "nft flush table ip ha_web_handover",
+    ],
+)
+def test_what_others_change_comes_back(keeper, connections, damage):
+    before = run("host1", STATE)
+    run("host1", damage)
+    began = time.monotonic()
+    wait_until(lambda: run("host1", STATE) == before)
+    print(f"back after {time.monotonic() - began:.1f} s")
     exchange(connections(FLOATING))
 
 

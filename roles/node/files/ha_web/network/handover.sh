@@ -37,7 +37,7 @@ stop() {
 
 status() {
     [ -n "$3" ] || return 0
-    nft list table "$2" ha_web_handover >/dev/null
+    nft list chain "$2" ha_web_handover untracked | grep -q notrack
     ip "$1" rule list priority $table | grep -q .
     for vip in $3; do
         ip "$1" route show table $table type local | grep -qw "$vip"

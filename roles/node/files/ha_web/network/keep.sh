@@ -5,24 +5,24 @@
 # What the cluster has put into the kernel of this host stays there, whatever others do: firewalls that begin with
 # `flush ruleset`, services of the network that start anew, cables, and files of sysctl.d that come later.
 set -u
+shopt -s nullglob
 # Else systemctl writes to the journal itself, and on a busy host it is gone before journald has seen its unit.
 export SYSTEMD_LOG_TARGET=console
 
-units='ha-web-firewall.service ha-web-handover.service ha-web-nat@*.service ha-web-tunnel@*.service ha-web-vip@*.service
-    ha-web-database-filter.service ha-web-glusterfs-filter.service ha-web-overlay.service'
+units=(ha-web-{firewall,handover,'nat@*','tunnel@*','vip@*',database-filter,glusterfs-filter,overlay}.service)
 networks=/run/systemd/network
 daemon=/run/systemd/networkd.conf.d/ha-web.conf
 
 parameters() {
     # Of several files the last one holds, and hosts are often hardened by a 99-*.conf.
-    set -- /etc/sysctl.d/60-ha-web-*.conf
-    [ ! -e "$1" ] || /lib/systemd/systemd-sysctl "$@"
+    set -- /{etc,run}/sysctl.d/60-ha-web-*.conf
+    (($# == 0)) || /lib/systemd/systemd-sysctl "$@"
 }
 
 # Whenever it starts, which each of its upgrades makes it do, systemd-networkd removes what it has not set itself.
 networkd() {
     local file
-    sed -n 's/^NETWORK_FILE=//p' /run/systemd/netif/links/* 2>/dev/null | while read -r file; do
+    sed -n 's/^NETWORK_FILE=//p' /run/systemd/netif/links/* </dev/null 2>/dev/null | while read -r file; do
         write "$daemon" ManageForeignRoutes=no ManageForeignRoutingPolicyRules=no
         # Only where there are VIPs: an address of DHCP then stays when its lease has ended. With "static" those of IPv6
         # would go, which are deprecated, so that nobody speaks from them.
@@ -42,8 +42,9 @@ in_force() {
     kind=${kind%.service}
     local one=${kind#*@} script=${kind%%@*}
     case $kind in
-    firewall) nft list table inet ha_web ;;
-    *-filter) nft list table inet "ha_web_${kind%-filter}" ;;
+    # A table that is flushed is still there, and so is its policy.
+    firewall) nft list chain inet ha_web input | grep iif ;;
+    *-filter) nft list chain inet "ha_web_${kind%-filter}" input | grep iif ;;
     vip@*) ip -oneline address show dev lo to "$one" | grep . ;;
     # A rehearsal takes it down on purpose.
     overlay) "${0%/*}/overlay.sh" status || systemctl is-active ha-web-rehearsal-down ;;
@@ -52,15 +53,55 @@ in_force() {
     esac >/dev/null 2>&1
 }
 
+# `ip rule flush` takes it too, and no service of the network brings it back.
+main_rule() {
+    local family rules
+    for family in -4 -6; do
+        rules=$(ip $family rule list 2>/dev/null) || continue
+        [[ $rules == *'lookup main'* ]] || ip $family rule add priority 32766 lookup main
+    done
+}
+
+# Fails if a repair does, as while the host's own network is down.
 look() {
-    parameters
-    networkd
-    # shellcheck disable=SC2086 # patterns for systemctl
-    systemctl list-units --plain --no-legend --state=active $units | while read -r unit _; do
+    local unit result=0
+    parameters_hold || parameters
+    main_rule
+    for unit in $(systemctl list-units --plain --no-legend --state=active "${units[@]}" | overlay_first); do
         in_force "$unit" && continue
         echo "$unit was not in force any more"
         # A run may be stopping it just now, and a reload would cancel that.
-        systemctl reload --job-mode=fail "$unit"
+        systemctl reload --job-mode=fail "$unit" || result=1
+    done
+    networkd
+    parameters_hold && return $result
+}
+
+# Without it no visitor is served.
+overlay_first() { awk '/overlay/ { print $1; next } { others = others " " $1 } END { print others }'; }
+
+# Of the kernel's news. Also a route that is added: ours may need it, or be its copy.
+matters() {
+    case $1 in
+    # Two programs keep their own tables.
+    *ha_web_quarantine* | *ha_web_reset*) false ;;
+    begin | *Deleted* | '[LINK]'* | '[NETCONF]'* | delete\ table* | delete\ rule*ha_web*) ;;
+    '[ROUTE]'*) [[ $1 != *'table local'* ]] ;;
+    *) false ;;
+    esac
+}
+
+# The kernel announces only few changes of parameters. This starts no process, so it can run each second.
+parameters_hold() {
+    local file name wanted found
+    for file in /{etc,run}/sysctl.d/60-ha-web-*.conf; do
+        while IFS='= ' read -r name wanted; do
+            # In a name dots and slashes have changed places.
+            name=${name//\//|} && name=${name//.//} && name=/proc/sys/${name//|/.}
+            [[ -f $name ]] || continue
+            read -r found <"$name"
+            [[ ${found//[[:space:]]/} == "${wanted//[[:space:]]/}" ]] || return
+        done <"$file"
     done
 }
 
@@ -72,21 +113,25 @@ parameters) parameters ;;
 watch)
     systemd=$NOTIFY_SOCKET
     unset NOTIFY_SOCKET
+    # After a look that has failed the next is due, each time later.
+    due='' pause=1
     {
         echo begin
-        ip monitor link address route rule &
-        ! command -v nft >/dev/null || nft monitor tables &
+        ip monitor label link address route rule netconf &
+        ! command -v nft >/dev/null || nft monitor destroy &
         wait
-    } | while read -rt 60 line || (($? > 128)); do
+    } | while read -rt 1 line || (($? > 128)); do
         tick
         ((now < ${alive:-0})) || { NOTIFY_SOCKET=$systemd systemd-notify WATCHDOG=1 && alive=$((now + 50)); }
-        # What is added takes nothing away. Two programs keep their own tables.
-        case $line in *ha_web_quarantine* | *ha_web_reset*) continue ;; esac
-        case $line in *begin* | *Deleted* | *delete* | *'state UP'*) ;; *) continue ;; esac
+        if ! matters "$line"; then
+            ((now > ${polled:-0})) || continue
+            polled=$now
+            if [[ $due ]]; then ((now >= due)) || continue; else parameters_hold && continue; fi
+        fi
         # A change comes in many lines: the look comes when they pause, or after 2 s.
         until=$((now + 2))
-        while ((now < until)) && read -rt 0.2 _; do tick; done
-        look
+        while ((now < until)) && read -rt 0.1 _; do tick; done
+        if look; then due='' pause=1; else due=$((now + pause)) pause=$((pause < 30 ? 2 * pause : 60)); fi
     done
     ;;
 end) rm -f $networks/*.d/ha-web.conf $daemon ;;

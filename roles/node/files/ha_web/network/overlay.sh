@@ -12,6 +12,8 @@ priority=213 tables=2130000
 everybody=00:00:00:00:00:00
 # An entrance forwards the servers' replies, which come from the VIP that it has too.
 parameters=(forwarding=1 accept_local=1 rp_filter=2)
+# So that ha-web-keep watches them.
+parameters_file=/run/sysctl.d/60-ha-web-overlay-interface.conf
 
 mac() { printf '02:68:77:00:%02x:%02x' $(($1 >> 8)) $(($1 & 255)); }
 
@@ -23,11 +25,24 @@ peers() {
     done
 }
 
+# The kernel makes its two routes only for an address that is new.
+give_address() {
+    local first=0 part
+    for part in ${2//./ }; do first=$((first << 8 | part)); done
+    first=$((first >> (32 - prefix) << (32 - prefix)))
+    first=$((first >> 24)).$((first >> 16 & 255)).$((first >> 8 & 255)).$((first & 255))
+    ip -batch - <<END
+address replace $2/$prefix dev $1
+link set $1 mtu $3 up
+route replace local $2 dev $1 proto kernel src $2
+route replace $first/$prefix dev $1 proto kernel src $2
+END
+}
+
 devices() {
     [ -e "/sys/class/net/$tunnel" ] || ip link add "$tunnel" type wireguard
     wg set "$tunnel" listen-port "$port" private-key "$keys/private.key"
-    ip address replace "$tunnel_address/$prefix" dev "$tunnel"
-    ip link set "$tunnel" mtu 1440 up
+    give_address "$tunnel" "$tunnel_address" 1440
     # With gbp a packet keeps its mark from host to host.
     if [ ! -e "/sys/class/net/$interface" ]; then
         ip link add "$interface" address "$(mac "$number")" \
@@ -36,8 +51,9 @@ devices() {
         ! systemctl is-active --quiet keepalived || systemctl restart --no-block keepalived
     fi
     for one in "${parameters[@]}"; do echo "${one#*=}" >"/proc/sys/net/ipv4/conf/$interface/${one%=*}"; done
-    ip address replace "$address/$prefix" dev "$interface"
-    ip link set "$interface" mtu "$mtu" up
+    mkdir -p "${parameters_file%/*}"
+    printf "net.ipv4.conf.$interface.%s\n" "${parameters[@]}" >"$parameters_file"
+    give_address "$interface" "$address" "$mtu"
 }
 
 add_peer() {
@@ -78,6 +94,7 @@ start() {
 renewing() { [ -e /run/ha-web-overlay-key ]; }
 
 stop() {
+    rm -f "$parameters_file"
     remove_rules ''
     for device in "$interface" "$tunnel"; do [ ! -e "/sys/class/net/$device" ] || ip link delete "$device"; done
     nft 'table inet ha_web_overlay; delete table inet ha_web_overlay'
@@ -91,6 +108,7 @@ status() {
     routes=$(ip -4 route show table all) rules=$(ip rule list priority $priority)
     allowed=$(wg show "$tunnel" allowed-ips) cards=$(bridge fdb show dev "$interface")
     [[ $routes == *"/$prefix dev $tunnel "* && $routes == *"/$prefix dev $interface "* ]]
+    [[ $routes == *"local $tunnel_address dev $tunnel "* && $routes == *"local $address dev $interface "* ]]
     [ "$(grep -c /32 <<<"$allowed")" = "$(peers | wc -l)" ]
     peers | while read -r peer key _ to via; do
         [[ $allowed == *"$key"$'\t'"$to/32"* && $cards == *"$everybody dst $to "* ]]
