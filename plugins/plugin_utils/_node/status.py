@@ -56,6 +56,13 @@ def settings(topology: Mapping[str, Any], host: str, applications: Sequence[Appl
                 "server_names": one.server_names,
                 "local": one.local_root,
                 "log_folders": [path for path in one.local if path.endswith(("log", "logs"))],
+                "written": {
+                    "local": [
+                        *(f"{one.local_root}/{path}" for path in one.local),
+                        *(f"{one.home}/releases/*/{path}" for path in one.writable),
+                    ],
+                    "shared": [f"{one.current}/{path}" for path in one.shared],
+                },
             }
             for one in applications
         },

@@ -43,6 +43,10 @@ __node_steps:
     - apt: {name: [logrotate]}
     - systemd_service: {name: logrotate.timer, state: started, enabled: true}
       when: "{{ __packages_may_rotate | default(false) }}"
+    - template: {src: trim-logs.service.j2, dest: /etc/systemd/system/ha-web-trim-logs.service}
+    - template: {src: trim-logs.timer.j2, dest: /etc/systemd/system/ha-web-trim-logs.timer}
+      restarts: ha-web-trim-logs.timer
+    - systemd_service: {name: ha-web-trim-logs.timer, state: started, enabled: true}
     - apt: {name: [systemd-timesyncd]}
       when: &keeps_time "{{ __packages_lack_time_service | default(false) }}"
     - systemd_service: {name: systemd-timesyncd, state: started, enabled: true}

@@ -27,8 +27,9 @@ class Tail:
         """Yield the new ones. Of one that is longer than a chunk, its end."""
         self._follow()
         for file in self._files:
-            if os.fstat(file.fileno()).st_size < file.tell():
-                file.seek(0)
+            if (size := os.fstat(file.fileno()).st_size) < file.tell():
+                # Of one that is still long, only the beginning was cut off.
+                file.seek(0 if size < _CHUNK else size)
             while True:
                 *whole, rest = file.read(_CHUNK).split(b"\n")
                 if len(rest) < _CHUNK:

@@ -53,7 +53,7 @@ TIERS = {
             "apache2",
             "php*-fpm.service",
             *_ours("queue", "cache-lock", "purge", "acme*", "backup-*", "scheduler", "task@*", "worker@*"),
-            "ha-web-releases",
+            *_ours("releases", "trim-logs"),
         ],
         [_NGINX, _APACHE, File("php-fpm", "/var/log/php*-fpm.log"), File("php-slow", "/var/log/ha-web-php-*.slow.log")],
     ),
