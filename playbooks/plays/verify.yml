@@ -98,6 +98,18 @@
         apply: {tags: *serving}
       when: ha_web_topology.applications | length > 0 and not ansible_check_mode and 'uninstall' not in ansible_run_tags
 
+- name: Verify the daemons
+  hosts: "{{ groups | lvs.ha_web.cluster_groups }}"
+  gather_facts: false
+  tags: [always]
+  tasks:
+    - name: Check that each daemon stays up
+      lvs.ha_web.sh:
+        cmd: /usr/local/bin/ha-web steady
+      when:
+        - inventory_hostname in ha_web_topology.groups.all
+        - not ansible_check_mode and 'uninstall' not in ansible_run_tags
+
 - name: Summary
   hosts: all
   gather_facts: false

@@ -12,7 +12,11 @@ __nfs_steps:
     # Delegations are leases: without these there are none.
     - sysctl: {sysctl_file: /etc/sysctl.d/60-ha-web-nfs.conf, values: {fs.leases-enable: 0}}
     - file: {path: "{item}", state: directory}
-      each: [/etc/nfs.conf.d, /etc/systemd/system/nfs-mountd.service.d, /etc/exports.d, "{{ nfs_root }}"]
+      each: [/etc/nfs.conf.d, /etc/exports.d, "{{ nfs_root }}"]
+    - file: &drop_ins {path: "/etc/systemd/system/{item}.service.d", state: directory}
+      each: &server_daemons [nfs-mountd, nfs-idmapd, nfsdcld, fsidd]
+    - template: &restart {src: restart.conf.j2, dest: "/etc/systemd/system/{item}.service.d/ha-web-restart.conf"}
+      each: *server_daemons
     - file:
         path: "{item[directory]}"
         state: directory
@@ -55,6 +59,12 @@ __nfs_steps:
       restarts: rpc-statd
     - systemd_service: {name: "{item}", masked: false}
       each: "{{ __nfs_version3 if 'nfs' in __nfs_client.types else [] }}"
+    - file: *drop_ins
+      each: &client_daemons [rpcbind, rpc-statd]
+      when: "{{ 'nfs' in __nfs_client.types }}"
+    - template: *restart
+      each: *client_daemons
+      present: "{{ 'nfs' in __nfs_client.types }}"
     - file: {path: "{{ __nfs_client.key_folder }}", state: directory, mode: "0700"}
       present: "{{ __nfs_client.keyed | length > 0 }}"
       purge: "*.key"

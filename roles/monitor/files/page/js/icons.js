@@ -20,7 +20,7 @@ const STROKES = {
 
 const SAME = {
     ok: 'up', equal: 'up', gone: 'down', stopped: 'down', differs: 'fault', critical: 'down', warning: 'fault',
-    info: 'backup', running: 'up', starting: 'updating',
+    info: 'backup', running: 'up', starting: 'updating', restarting: 'fault',
     writer: 'master', synced: 'up', donor: 'drained', joining: 'updating', outside: 'fault',
     idle: 'standby', failing: 'down', maintenance: 'updating', off: 'standby',
     new: 'standby', waiting: 'standby', late: 'fault', failed: 'down', lost: 'down', stalled: 'fault',

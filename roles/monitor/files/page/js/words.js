@@ -15,6 +15,7 @@ const WORDS = {
     fault: ['fault', 'bad'],
     running: ['running', 'good'],
     starting: ['starting', 'busy'],
+    restarting: ['restarting', 'bad'],
     stopped: ['stopped', 'bad'],
     writer: ['writer', 'good'],
     synced: ['synced', 'good'],
@@ -62,7 +63,7 @@ export function directorState(director) {
 /** A node of any tier in one word. */
 function nodeState(node) {
     if (node.reach !== 'ok') return node.reach;
-    return ['stopped', 'starting'].find((state) => Object.values(node.units).includes(state)) ?? 'ok';
+    return ['stopped', 'restarting', 'starting'].find((state) => Object.values(node.units).includes(state)) ?? 'ok';
 }
 
 /** What the database says of a node that is drawn in one of its tiers. */

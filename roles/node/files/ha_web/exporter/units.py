@@ -4,31 +4,30 @@
 
 from __future__ import annotations
 
-import subprocess
 from collections.abc import Callable, Sequence
 from fnmatch import fnmatchcase
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import metric
 
+from .restarts import Loops, daemons, properties, systemctl
+
 GRACE_S = 15.0  # a restart is no fault
+_CALM_S = 60  # between two looks at the counts of restarts, which are costly, while none has risen
 _SUFFIXES = (".service", ".socket", ".target", ".timer", ".mount", ".path")
 
 
-def systemctl(*arguments: str) -> str:
-    """Return what systemctl prints; nothing if systemd does not answer."""
-    try:
-        return subprocess.run(["systemctl", *arguments], capture_output=True, text=True, timeout=10, check=False).stdout
-    except (OSError, subprocess.TimeoutExpired):
-        return ""
+def glob_of(pattern: str) -> str:
+    return pattern if pattern.endswith(_SUFFIXES) else f"{pattern}.service"
 
 
 class Units:
     """Watches units by their patterns. Of several units that match a pattern, one must run."""
 
     def __init__(self, patterns: Sequence[str], ask: Callable[..., str] = systemctl) -> None:
-        self._globs = {one: one if one.endswith(_SUFFIXES) else f"{one}.service" for one in patterns}
+        self._globs = {one: glob_of(one) for one in patterns}
         self._ask = ask
         self.inactive_since: dict[str, float] = {}
+        self._loops, self._due = Loops(), float("-inf")
 
     def metrics(self, now: float, grace_s: float = GRACE_S) -> str:
         """Return the state of each unit that is in use."""
@@ -38,13 +37,23 @@ class Units:
             grace_s and inactive and self._ask("is-system-running").strip() in ("initializing", "starting", "stopping")
         )
         self.inactive_since = {one: now if booting else self.inactive_since.get(one, now) for one in inactive}
+        looping = set() if booting else self._looping(now, bool(inactive))
         samples = []
         for pattern, (name, active, _activating) in found.items():
             state = "running" if active else "starting" if now - self.inactive_since[pattern] < grace_s else "stopped"
+            state = "restarting" if name in looping and state != "stopped" else state
             samples.append(({"pattern": pattern, "unit": name, "state": state}, 1))
         states = metric("ha_web_unit_state", "gauge", "The state of a unit that the node's tiers need.", samples)
+        loops = [({"unit": name}, 1) for name in sorted(looping)]
+        states += metric("ha_web_unit_restarting", "gauge", "A daemon that ends time after time.", loops)
         busy = [({"unit": name}, 1) for name, _active, activating in found.values() if activating]
         return states + metric("ha_web_unit_activating", "gauge", "A unit whose program runs and is not ready.", busy)
+
+    def _looping(self, now: float, suspect: bool) -> set[str]:
+        if not suspect and now < self._due and self._loops.is_calm(now):
+            return set()
+        self._due = now + _CALM_S
+        return self._loops.look(daemons(self._globs.values(), self._ask), now)
 
     def _in_use(self) -> dict[str, tuple[str, bool, bool]]:
         if not self._globs:
@@ -60,8 +69,7 @@ class Units:
         if not (others := [glob for pattern, glob in self._globs.items() if pattern not in found]):
             return found
         shown = self._ask("show", "--property=Id,Names,UnitFileState,ActiveState,SubState", "--", *others)
-        for block in shown.split("\n\n"):
-            unit = dict(line.split("=", 1) for line in block.splitlines() if "=" in line)
+        for unit in properties(shown):
             active = unit.get("ActiveState") in ("active", "reloading", "refreshing")
             # A role that has no work on a node does not install its unit, or disables it.
             if not active and unit.get("UnitFileState", "") in ("", "disabled"):

@@ -67,7 +67,7 @@ class Unit(NamedTuple):
 
     pattern: str
     name: str
-    state: str  # "running", "starting" or "stopped"
+    state: str  # "running", "starting", "restarting" or "stopped"
 
 
 def units(tier: Tier, node: str, scrapes: Scrapes) -> list[Unit]:

@@ -34,6 +34,7 @@ _COMMANDS = {
     f"{_PLAYBOOK}rolling_update -e tier=all -e update_all=true": "security_updates reboot_needed",
     "timedatectl": "clock_wrong",
     "systemctl start {unit}": "unit_down",
+    "journalctl -n 40 -u {unit}": "unit_restarting",
     "systemctl status ha-web-report.socket": "no_report",
     "mailq": "mail_queue_stuck",
     "systemctl start ha-web-mail": "mail_queue_down",

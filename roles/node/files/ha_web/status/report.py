@@ -100,7 +100,7 @@ def _certificates() -> str:
 
 
 def report(settings: Settings) -> Iterator[str]:
-    yield Units(settings["units"]).metrics(0, grace_s=0)
+    yield Units(settings["units"]).metrics(time.monotonic(), grace_s=0)
     yield disks.read_only() + clock.text()
     yield from _file_systems()
     yield _certificates()

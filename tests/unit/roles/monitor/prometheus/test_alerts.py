@@ -57,6 +57,7 @@ ALERTS = {
     "web node dead": [f"NodeDown critical {WEB1}"],
     "storage silent": [f"NodeDown critical {STORE1}"],
     "unit stopped": [f"UnitDown critical {STORE1} unit=nfs-server"],
+    "unit in a loop": [f"UnitDown critical {WEB1} unit=ha-web-keep"],
     "nginx exporter dead": ["ExporterDown warning node=web1 job=nginx instance=10.0.0.21:9113"],
     "/var/log full": [f"DiskFull warning {WEB1} path=/var/log"],
     "read-only": [f"ReadOnly critical {WEB1} path=/var"],

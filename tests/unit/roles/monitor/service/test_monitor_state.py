@@ -157,6 +157,11 @@ FOUND: dict[str, tuple[Changes, list[str]]] = {
     "storage dead": ({("store1", "node"): DEAD}, ["c storage_down"]),
     "storage silent": ({("store1", "node"): SILENT}, ["w storage_unknown"]),
     "unit stopped": ({("store1", "node"): seen(unit("nfs-server", "stopped"))}, ["c unit_down"]),
+    "unit in a loop": (web1('ha_web_unit_restarting{unit="ha-web-keep"} 1\n'), ["c unit_restarting"]),
+    "unit in a loop, and never ready": (
+        {("store1", "node"): seen(unit("nfs-server", "stopped") + 'ha_web_unit_restarting{unit="nfs-server"} 1\n')},
+        ["c unit_restarting"],
+    ),
     "unit starts": ({("store1", "node"): seen(unit("nfs-server", "starting"))}, []),
     "unit of another tier": (web1(unit("nfs-server", "stopped")), []),
     "unit stopped, long ago": (

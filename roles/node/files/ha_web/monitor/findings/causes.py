@@ -25,6 +25,7 @@ _RULES: Mapping[str, Sequence[tuple[Callable[[Iterable[bool]], bool], Sequence[s
     "floating_address_stale": [(all, _DISK)],
     "stale": [(all, _DISK)],
     "unit_down": [(all, _DISK)],
+    "unit_restarting": [(all, _DISK)],
     "no_writer": [(all, [_HOST, *_DISK])],
     "database_degraded": [(all, [_HOST, *_DISK])],
     "storage_no_quorum": [(all, [_HOST, "read_only"])],

@@ -48,7 +48,7 @@ def _hosts(situation: Situation) -> Iterator[Finding]:
 
 
 def _daemons(situation: Situation) -> Iterator[Finding]:
-    """Find stopped units and silent exporters on nodes that answer."""
+    """Find units that are stopped or do not stay up, and silent exporters on nodes that answer."""
     explained = explained_nodes(situation)
     for node in situation.configuration.nodes:
         if reach(situation.seen(node.name)) != "ok":
@@ -57,10 +57,13 @@ def _daemons(situation: Situation) -> Iterator[Finding]:
         if not any(tier.exporters for tier in situation.configuration.tiers):
             reported -= set(_WATCHED["web"])
         reported.update(UNITS if node.name in explained else ())
+        looping = {unit for (unit,) in latest(situation.seen(node.name)).by("ha_web_unit_restarting", "unit")}
+        # The database has findings of its own.
+        looping -= set(UNITS if node.name in explained else ())
         for tier in (one for one in situation.configuration.tiers if one.name in node.groups):
             inactive = [one for one in units(tier, node.name, situation.scrapes) if one.state != "running"]
             for unit in inactive:
-                if unit.state == "stopped" and unit.pattern not in reported:
+                if unit.state == "stopped" and unit.pattern not in reported and unit.name not in looping:
                     reported.add(unit.pattern)
                     yield _stopped(node.name, unit.name)
             # An exporter may be silent because its daemon is stopped, or still starting.
@@ -68,6 +71,7 @@ def _daemons(situation: Situation) -> Iterator[Finding]:
                 for name, word in exporters(tier, node.name, situation.scrapes).items():
                     if word == "down":
                         yield no_exporter(name, node.name, "", f"of {name} or its exporter")
+        yield from (_restarting(node.name, unit) for unit in sorted(looping))
 
 
 def _stopped(node: str, unit: str) -> Finding:
@@ -78,6 +82,17 @@ def _stopped(node: str, unit: str) -> Finding:
         f"Start it on {node}: systemctl start {unit}. journalctl -u {unit} shows why it stopped.",
         [node],
         [{"node": node, "unit": unit}],
+    )
+
+
+def _restarting(node: str, unit: str) -> Finding:
+    return Finding(
+        "critical",
+        "unit_restarting",
+        f"{unit} ends and is started again, time after time, on {node}.",
+        f"journalctl -u {unit} on {node} shows why it ends.",
+        [node],
+        [{"code": "unit_down", "node": node, "unit": unit}],
     )
 
 

@@ -15,7 +15,7 @@ _BY_HAND = "lvs.ha_web.rolling_update -e tier=all -e update_all=true"
 _OUT = ("updating", "drained", "standby")
 _RESTARTING = (
     *(f"{kind}_{word}" for kind in ("director", "web", "host", "monitor") for word in ("down", "unknown")),
-    *("keepalived_down", "fault", "stale", "no_report", "unit_down", "exporter_down", "server_down"),
+    *("keepalived_down", "fault", "stale", "no_report", "unit_down", "unit_restarting", "exporter_down", "server_down"),
     *("database_degraded", "database_stale", "database_lag", "storage_degraded", "storage_stale", "storage_gone"),
     *("quarantined", "quarantine_unheard", "floating_address_stale", "sites_stale", "scheduler_stale", "task_late"),
     *("worker_down", "mail_failing", "webhook_failing", "heartbeat_failing", "mail_queue_down", "weight_drift"),

@@ -1,0 +1,15 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+breaking_changes:
+  - Logs are bounded by size, also those of applications. Each source gets 2% of its disk, at most 1 GiB, and what is
+    beyond that is removed within a minute after ``site``. Copy the logs that you must keep before you upgrade.
+  - The playbook ``site`` fails if a daemon of the cluster does not stay up. Such a run was green before. Mend what the
+    journal in the message shows.
+bugfixes:
+  - Every daemon of the cluster is restarted however often it ends, also those of NFS and Prometheus. A child that the
+    kernel kills for its memory no longer stops its unit.
+  - The monitor and ``ha-web status`` report a daemon that is restarted time after time.
+  - The unit ``ha-web-keep`` also repairs changed kernel parameters such as ``ip_forward`` and ``rp_filter``,
+    flushed routing tables and rules, and a flushed table of nftables. It repeats a repair that has failed, and mends
+    the overlay first.
