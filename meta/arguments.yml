@@ -50,6 +50,7 @@ deploy:
       description: >-
         What becomes of L(changes from the dashboard, dashboard.md#deploy). C(keep) stops where the source has changed
         the same plugin; there C(prefer_source) and C(prefer_dashboard) decide. C(discard) releases the source alone.
+        Only C(prefer_source) and C(discard) go back behind a L(security release, updates.md#wordpress).
       choices: [keep, prefer_source, prefer_dashboard, discard]
       default: keep
     return_timeout:

@@ -44,6 +44,9 @@
         # Docker's own file system cannot be exported by NFS: a storage node names folders that lie beside it.
         volumes: "{{ ['/lib/modules:/lib/modules:ro'] + lab_volumes | default([]) }}"
         networks: "{{ lab_interfaces | default([{'name': lab_name, 'ipv4_address': ha_web_address}]) }}"
+        # No test asks WordPress' makers, whatever its inventory says. A node that exists is not made anew for that.
+        etc_hosts: {api.wordpress.org: 127.0.0.1}
+        comparisons: {etc_hosts: ignore}
         env:
           container: docker
         labels:

@@ -31,6 +31,14 @@ def take(path: str, run: Run, seconds: float, ended: str = "") -> dict[str, Any]
         return {}
 
 
+def is_held(path: str) -> bool:
+    """Never on a host that is no director."""
+    if not os.path.exists(path):
+        return False
+    with _locked(path) as (_file, held):
+        return bool(held.get("until", 0) > time.monotonic())
+
+
 def give_up(path: str, run: Run) -> None:
     with _locked(path) as (file, held):
         if held.get("id") == run["id"]:

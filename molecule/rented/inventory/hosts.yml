@@ -39,6 +39,7 @@ all:
         server_names: [blog.example.test]
         tls: acme
         administrator: {name: editor, password: "the lab's editor", email: editor@example.test}
+        settings: {WP_HTTP_BLOCK_EXTERNAL: true}
         sessions: true
         files:
           count.php: "{{ lookup('ansible.builtin.file', lab_project ~ '/tests/lab/in_nodes/count.php') }}"

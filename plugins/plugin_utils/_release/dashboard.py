@@ -8,7 +8,7 @@ import json
 import os
 import shutil
 import tarfile
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -19,8 +19,13 @@ from ...module_utils._application.model import CHANGES, Application, ReleaseErro
 from .source import Packed
 
 
-def carried_over(application: Application, live: Changes, packed: Packed, policy: str) -> tuple[Changes, list[str]]:
-    """Return the changes of the next release, and words for the operator."""
+def carried_over(
+    application: Application, live: Changes, packed: Packed, policy: str, outdated: Collection[str] = ()
+) -> tuple[Changes, list[str]]:
+    """Return the changes of the next release, and words for the operator.
+
+    The source has caught up with the items that are ``outdated``, so its files win without a question.
+    """
     if not live.paths or policy == "discard":
         return Changes(packed.name, {}), _words("discarded, of the dashboard's changes", live)
     if packed.name == live.source:
@@ -31,11 +36,13 @@ def carried_over(application: Application, live: Changes, packed: Packed, policy
         source = changes.digests(changes.in_archive(archive, live.paths), live.paths, application.paths)
     differing = {one.item for path, one in live.paths.items() if source[path] != one.now}
     both = sorted(_changed_in_both(live, source))
+    if policy == "keep":
+        differing, both = differing - set(outdated), [item for item in both if item not in outdated]
     if both and policy == "keep":
         raise ReleaseError(
-            f"the source has changed what the dashboard has changed too: {', '.join(both)}. Say which wins: "
-            "-e dashboard_changes=prefer_source or prefer_dashboard. To compare them, fetch the dashboard's into an "
-            "empty folder: lvs.ha_web.releases -e fetch_into=FOLDER."
+            f"the source has changed what the dashboard or a security release has changed too: {', '.join(both)}. "
+            "Say which wins: -e dashboard_changes=prefer_source, or prefer_dashboard for what is live. To compare "
+            "them, fetch that into an empty folder: lvs.ha_web.releases -e fetch_into=FOLDER."
         )
     items = differing - set(both if policy == "prefer_source" else ())
     paths = {path: one._replace(was=source[path]) for path, one in live.paths.items() if one.item in items}

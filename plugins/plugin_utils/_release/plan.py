@@ -13,7 +13,7 @@ from typing import Any
 
 from ...module_utils._application import changes
 from ...module_utils._application.model import Application, Move, ReleaseError
-from . import dashboard
+from . import dashboard, security
 from .rename import ONE_AT_A_TIME, Rename
 from .source import Target, pack
 
@@ -87,6 +87,10 @@ def plan(
         made = _next(application, made, restored, [made.release, *made.before], "")
     elif wanted == "new" or not made.release:
         made, room = _from_source(application, made, seen, folder, policy=policy, check=check)
+    if wanted != "new":
+        versions = _wordpress(seen)
+        back = security.going_back(application, versions.get(made.former, ""), versions.get(made.release, ""), wanted)
+        made = replace(made, notes=[*made.notes, *(f"{made.name}: {one}" for one in back)])
     switching = [host for host in hosts if (seen[host]["release"], seen[host]["serial"]) != (made.release, made.serial)]
     lacking = [host for host in switching if made.release not in seen[host]["has"]]
     full = [f"{host} has {seen[host]['free'] >> 20} MiB" for host in lacking if seen[host]["free"] < room]
@@ -117,7 +121,13 @@ def _from_source(
     versions = [one["php"] for one in seen.values() if one.get("php")]
     php = min(versions, key=lambda one: [*map(int, one.split("."))], default="")
     packed = pack(application, folder, Target(php, frozenset(known), check))
-    kept, words = dashboard.carried_over(application, live, packed, policy)
+    versions = _wordpress(seen)
+    serving = versions.get(last.release, "")
+    shipped = (versions.get(packed.name) or security.version_of(application, packed)) if serving else ""
+    kept, words = dashboard.carried_over(application, live, packed, policy, security.outdated(serving, shipped))
+    if not security.is_among(application, kept):
+        security.refuse_going_back(serving, shipped, policy)
+        words += security.going_back(application, serving, shipped, "new")
     made = replace(last, notes=[f"{last.name}: {one}" for one in (*packed.notes, *words)])
     if (name := last.release if kept == live else kept.name(packed.name.rpartition("-")[0])) != last.release:
         made = _next(application, made, name, [last.release, *last.before], "once")
@@ -207,10 +217,10 @@ def refuse_second_installation(application: Application, seen: Seen, absent: Seq
 def refuse_minority(application: Application, seen: Seen, absent: Sequence[str]) -> None:
     """Refuse a release while servers are silent that may have made one without the others."""
     silent = [host for host in absent if host not in seen]
-    if application.changeable and len(silent) > len(seen):
+    if (application.changeable or application.security_releases) and len(silent) > len(seen):
         raise ReleaseError(
-            f"{', '.join(silent)} cannot be reached, and may have newer changes from the dashboard. Start one of "
-            "them, or take them out of the group web."
+            f"{', '.join(silent)} cannot be reached, and may have a security release or changes from the dashboard. "
+            "Start one of them, or take them out of the group web."
         )
 
 
@@ -231,6 +241,11 @@ def _right(seen: Seen) -> Mapping[str, Any]:
 
 def _changes(said: Mapping[str, Any], release: str) -> changes.Changes:
     return changes.parse(said["changes"].get(release, {"source": release, "paths": {}}))
+
+
+def _wordpress(seen: Seen) -> dict[str, str]:
+    """Return its versions by release."""
+    return {name: version for one in seen.values() for name, version in one["wordpress"].items()}
 
 
 def _maintenance(seen: Seen) -> Mapping[str, Any]:

@@ -11,8 +11,8 @@ from .model import Topology, family
 
 
 def _hosts(declared: Declaration) -> dict[str, str]:
-    """A server that is alone needs it only for the dashboard."""
-    needed = [one for one in declared.applications if one.changeable or declared.web[1:]]
+    """A server that is alone needs it only for WordPress' updates and the dashboard."""
+    needed = [one for one in declared.applications if one.changeable or one.list_updates or declared.web[1:]]
     return {host: declared.address(host, "ipv4") or declared.addresses[host] for host in declared.web if needed}
 
 

@@ -15,7 +15,11 @@ __releases_steps:
     program: /usr/local/bin/ha-web
 __releases_role:
   name: releases
-  owns: ["{{ __releases_settings | dirname }}", /var/lib/ha-web-releases]
+  owns:
+    - "{{ __releases_settings | dirname }}"
+    - /var/lib/ha-web-releases
+    - /var/lib/prometheus/node-exporter/ha_web_wordpress.prom
+    - /var/lib/ha-web/metrics/ha_web_wordpress.prom
 
 __releases_settings: /etc/ha-web-releases/settings.json
 # A key that a server has goes before a new one.

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Plays api.wordpress.org and its downloads: update_server.py ADDRESS PORT
+"""Plays api.wordpress.org and its downloads: update_server.py ADDRESS PORT [CERTIFICATE_AND_KEY]
 
 It offers the zips of its working folder that offers.json lists there.
 """
@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+import ssl
 import sys
 import urllib.parse
 import zipfile
@@ -117,7 +118,8 @@ class Handler(SimpleHTTPRequestHandler):
             return
         body = self.rfile.read(int(self.headers.get("Content-Length", 0))).decode()
         asked = dict(urllib.parse.parse_qsl(f"{url.query}&{body}"))
-        answer = Api(f"http://{self.headers['Host']}", asked).answer(url.path)
+        scheme = "https" if isinstance(self.connection, ssl.SSLSocket) else "http"
+        answer = Api(f"{scheme}://{self.headers['Host']}", asked).answer(url.path)
         content = json.dumps(answer).encode()
         self.send_response(404 if answer is None else 200)
         self.send_header("Content-Length", str(len(content)))
@@ -129,4 +131,9 @@ class Handler(SimpleHTTPRequestHandler):
 
 
 if __name__ == "__main__":
-    ThreadingHTTPServer((sys.argv[1], int(sys.argv[2])), Handler).serve_forever()
+    server = ThreadingHTTPServer((sys.argv[1], int(sys.argv[2])), Handler)
+    for certificate in sys.argv[3:]:
+        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        tls.load_cert_chain(certificate)
+        server.socket = tls.wrap_socket(server.socket, server_side=True)
+    server.serve_forever()

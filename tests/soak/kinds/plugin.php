@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // SPDX-FileCopyrightText: The lvs.ha_web authors
 // A plugin that writes folders, keeps a path in an option, and has an event for cron.
+define('WP_HTTP_BLOCK_EXTERNAL', true);
 add_action('noted', fn () => update_option('noted', get_option('noted', '') . home_url() . ' '));
 add_action('init', function () {
     switch ($_GET['lab'] ?? '') {

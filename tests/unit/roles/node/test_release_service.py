@@ -39,13 +39,17 @@ class Services(Servers):
         super().__init__(folder)
         self.keys |= {"changeable": CHANGEABLE, "keep": 10, "files": {"config.php": "<?php"}, "writable": ["upgrade"]}
         self.running: dict[str, subprocess.Popen[bytes]] = {}
+        self.more: dict[str, str] = {}
         with socket.create_server((HOSTS["a"], 0)) as free:
             self.port = free.getsockname()[1]
 
     def start(self, host: str, key: str = "k", boots: bool = False) -> None:
         own = f"{self.folder}/{host}"
         settings = {"host": host, "hosts": HOSTS, "key": key, "port": self.port, "homes": own}
-        settings |= {name: f"{own}.{name}" for name in ("socket", "peers", "unhealthy")}
+        settings |= {
+            name: f"{own}.{name}" for name in ("socket", "peers", "unhealthy", "claim", "wordpress", "textfile")
+        }
+        settings |= self.more
         Path(f"{own}.json").write_text(json.dumps(settings))
         if boots:
             Path(f"{own}.unhealthy").touch()

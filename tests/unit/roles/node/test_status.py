@@ -15,6 +15,7 @@ from ha_web.status.ask import ask
 from ha_web.status.faults import COMMANDS
 from ha_web.status.screen import screen
 from ha_web.status.summary import summary
+from ha_web.wordpress.record import Record, metrics
 from lab.settings import REPO
 from unit.support.topology_inventories import DIRECTORS, WEB, report_of, short
 
@@ -52,6 +53,20 @@ def test_hundred_servers_fit_on_one_screen():
     seen = asked(b"", web={f"web{number}": f"192.0.2.{100 + number}" for number in range(1, 101)})
     lines = "\n".join(screen(seen)).splitlines()
     assert len(lines) <= 24 and max(map(len, lines)) < 120
+
+
+def test_pending_updates_of_wordpress_are_shown():
+    records = {
+        "blog": Record(version="6.8.1", minor="6.8.3", withheld="it is off", others={"plugin shop": "2.0"}),
+        "news": Record(version="6.8.3"),
+        "inner": Record(version="6.1", is_offline=True),
+    }
+    seen = asked(f"{metrics(records, 0)}node_time_seconds 1\n".encode())
+    lines = [line[14:] for line in screen(seen)]
+    assert "blog: 6.8.1; pending: WordPress 6.8.3, plugin shop 2.0" in lines
+    assert {"news: 6.8.3; none pending", "inner: 6.1; updates are not known: WP_HTTP_BLOCK_EXTERNAL is set"} < {*lines}
+    [fault] = [one for one in seen["faults"] if one["code"].startswith("wordpress")]
+    assert fault["text"] == "blog: WordPress 6.8.1 is live, and 6.8.3 is not installed: it is off."
 
 
 def test_commands_are_for_findings_that_exist():

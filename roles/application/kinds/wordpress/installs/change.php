@@ -112,6 +112,12 @@ final class Change
         if (!is_file("$folder/index.php")) {
             return new \WP_Error('ha_web_release', 'This package has only a part of WordPress. Install a whole one.');
         }
+        // A release replaces whole folders, and the owner may have closed these.
+        foreach (['wp-admin', 'wp-includes'] as $core) {
+            foreach (preg_grep('/^\.(ht\w+|user\.ini)$/', scandir(Releases::own() . "/$core")) as $name) {
+                @copy(Releases::own() . "/$core/$name", "$folder/$core/$name");
+            }
+        }
         $paths = preg_grep('/^(\..*|wp-content)$/', scandir($folder), PREG_GREP_INVERT);
         preg_match('/\$wp_version = \'([^\']+)/', file_get_contents("$folder/wp-includes/version.php"), $version);
         $made = Releases::make('wordpress-' . ($version[1] ?? ''), array_fill_keys($paths, 'WordPress'), $folder, true);

@@ -18,6 +18,7 @@ from typing import Callable, NoReturn
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.service import SETTINGS
 
 from ..systemd import Notifier
+from ..wordpress.watch import watch
 from . import install, member
 from .follow import Outcome, follow
 from .heartbeats import Heartbeats
@@ -25,12 +26,12 @@ from .line import Line
 from .lobby import Lobby
 from .settings import Settings, load
 
-_EVERY_S, _AGAIN_S = 1, 15
+_EVERY_S, _AGAIN_S, _WORDPRESS_S = 1, 15, 60
 # After a boot: how long it waits for the last server, and for the one that makes a majority.
 _ALL_S, _MAJORITY_S = 3, 15
 # At once, for the other servers, and for each user of this one.
 _MOST_CHILDREN = 16
-_SERVERS = -1
+_SERVERS, _WORDPRESS = -1, -2
 # From the priority of its unit to that of PHP's workers.
 _NICER = 10
 _IP_FREEBIND = 15
@@ -63,7 +64,8 @@ class Daemon:
         self._follower, self._outcome = 0, Outcome.CURRENT
         self._is_behind = False
         self._compared: object = None
-        self._due = self._beat = 0.0
+        self._watched: object = None
+        self._due = self._beat = self._watch_due = 0.0
         # At a boot its unit has taken the server out of the pool.
         self._boot = time.monotonic() if os.path.exists(settings.unhealthy) else None
 
@@ -74,6 +76,7 @@ class Daemon:
         self._reap()
         if not self._follower:
             self._follow()
+        self._watch()
         callers = [self._servers, *self._lobby.waiting()] if self._has_room(_SERVERS) else []
         wait_s = max(self._beat - time.monotonic(), 0)
         for ready in select.select([self._udp, self._dashboards, *callers], [], [], wait_s)[0]:
@@ -121,6 +124,17 @@ class Daemon:
             self._boot = None
         if not self._is_behind:
             Path(self._settings.unhealthy).unlink(missing_ok=True)
+
+    def _watch(self) -> None:
+        """Soon after each change, when it has heard the others; not while this server may lack a release."""
+        if self._heartbeats.own != self._watched:
+            self._watched, self._watch_due = self._heartbeats.own, time.monotonic() + _ALL_S
+        busy = self._boot is not None or self._follower or _WORDPRESS in self._children.values()
+        if not busy and time.monotonic() >= self._watch_due:
+            self._watch_due = time.monotonic() + _WORDPRESS_S
+            with suppress(OSError):
+                work = partial(watch, self._settings, self._heartbeats.heard(), time.time())
+                self._children[self._fork(work)] = _WORDPRESS
 
     def _reap(self) -> None:
         with suppress(ChildProcessError):

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Makes a release of what a dashboard has changed, and has all servers that answer switch to it.
+"""Makes a release of a dashboard's change or a security release, and has all servers that answer switch to it.
 
 It takes more than half of the servers, one after the other in the order of their names. So two changes take turns,
 and each meets a server that has the last.
@@ -22,7 +22,7 @@ from tempfile import TemporaryFile
 from typing import IO, Any
 
 from ansible_collections.lvs.ha_web.plugins.module_utils import _bounded
-from ansible_collections.lvs.ha_web.plugins.module_utils._application import changes, declared, store
+from ansible_collections.lvs.ha_web.plugins.module_utils._application import changes, declared, store, turn
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.changes import Change, Changes
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, ReleaseError
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.node import Node
@@ -60,17 +60,33 @@ def _take(settings: Settings, stream: IO[bytes], uid: int, heard: Collection[str
     intake.check(application, head.items)
     with TemporaryFile(dir=application.home) as files:
         digests = intake.files(application, stream, head.items, files)
-        with closing(_Servers(settings)) as servers:
-            live = servers.join(application, heard)
-            made = _changed(application, live["release"], head.items, digests)
-            if made.paths != changes.read(application.folder(live["release"])).paths:
-                live = _plan(application, live, made.name(head.label), head.migrates)
-                servers.release(application, live, made, list(digests), files.fileno())
-                items = ", ".join(sorted(set(head.items.values())))
-                print(f"{application.name}: {live['former']} -> {live['release']}: {items}, by {head.by}", flush=True)
-            if head.release != live["release"] and head.release in Node(application).kept():
-                with suppress(ReleaseError, OSError):
-                    store.lend(application, head.release, [path for path in digests if digests[path]], live["release"])
+        return make(settings, application, head, files, digests, heard=heard)
+
+
+def make(
+    settings: Settings,
+    application: Application,
+    head: intake.Head,
+    files: IO[bytes],
+    digests: dict[str, str],
+    *,
+    heard: Collection[str],
+    only_on: str = "",
+) -> str:
+    """Return the folder of the live release. ``only_on`` names the one release that the files fit."""
+    with closing(_Servers(settings)) as servers:
+        live = servers.join(application, heard)
+        if only_on not in ("", live["release"]):
+            raise turn.BusyError("another release has gone live meanwhile.")
+        made = _changed(application, live["release"], head.items, digests)
+        if made.paths != changes.read(application.folder(live["release"])).paths:
+            live = _plan(application, live, made.name(head.label), head.migrates)
+            servers.release(application, live, made, list(digests), files.fileno())
+            items = ", ".join(sorted(set(head.items.values())))
+            print(f"{application.name}: {live['former']} -> {live['release']}: {items}, by {head.by}", flush=True)
+        if head.release != live["release"] and head.release in Node(application).kept():
+            with suppress(ReleaseError, OSError):
+                store.lend(application, head.release, [path for path in digests if digests[path]], live["release"])
     return application.folder(live["release"])
 
 

@@ -8,8 +8,10 @@ import json
 from pathlib import Path
 from typing import NamedTuple
 
+from ansible_collections.lvs.ha_web.plugins.module_utils import _claim
 from ansible_collections.lvs.ha_web.plugins.module_utils._application import declared, service
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import HOMES, Application, ReleaseError
+from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import TEXTFILES
 from ansible_collections.lvs.ha_web.plugins.module_utils._track_paths import RELEASE_UNHEALTHY
 
 
@@ -24,6 +26,10 @@ class Settings(NamedTuple):
     peers: str = service.PEERS
     homes: str = HOMES
     unhealthy: str = RELEASE_UNHEALTHY
+    claim: str = _claim.FILE
+    wordpress_org: str = "https://api.wordpress.org"
+    wordpress: str = "/var/lib/ha-web-releases/wordpress.json"
+    textfile: str = f"{TEXTFILES}/ha_web_wordpress.prom"
 
     def application(self, name: str) -> Application:
         for one in declared.applications(self.homes):

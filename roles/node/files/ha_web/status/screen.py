@@ -33,6 +33,7 @@ def screen(summary: Summary, everything: bool = False) -> Iterator[str]:
             f"{name}{', in maintenance' * (name in summary['maintenance'])}: {_by_state(hosts, '{state} on {names}')}"
             for name, hosts in summary["releases"].items()
         ],
+        "WordPress": [_wordpress(name, one, most) for name, one in summary["wordpress"].items()],
         "certificates": [
             f"{name} until {_date(end)}" if end else f"{name} has none" for name, end in summary["certificates"].items()
         ],
@@ -100,6 +101,12 @@ def _storage(one: Summary) -> Iterator[str]:
             one["healing_files"]
         )
     yield from _alike({path: _by_state(hosts, "{state} on {names}") for path, hosts in one["shares"].items()})
+
+
+def _wordpress(name: str, one: Summary, most: int | None) -> str:
+    pending = ", ".join(_cut([f"{x['item']} {x['version']}" for x in one["pending"]], most))
+    parts = [f"pending: {pending}" * bool(pending), f"updates are not known: {one['unknown']}" * bool(one["unknown"])]
+    return f"{name}: {one['version']}; {'; '.join(filter(None, parts)) or 'none pending'}"
 
 
 def _backups(last: Summary | None) -> str:

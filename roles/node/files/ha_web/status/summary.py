@@ -48,6 +48,7 @@ def summary(settings: Settings, scrapes: Scrapes, now: float) -> dict[str, Any]:
         if settings["backups"]
         else None,
         "updates": known.state["updates"],
+        "wordpress": _wordpress(reports),
         "faults": faults(known),
     }
 
@@ -80,4 +81,16 @@ def _releases(reports: Reports) -> dict[str, dict[str, str]]:
     for name, one in reports.items():
         for application, release in one.by("ha_web_release_info", "application", "release"):
             found.setdefault(application, {})[name] = release
+    return found
+
+
+def _wordpress(reports: Reports) -> dict[str, dict[str, Any]]:
+    """By application, what a server says that knows of its updates, or else any."""
+    found: dict[str, dict[str, Any]] = {}
+    for one in reports.values():
+        pending = one.by("ha_web_wordpress_pending", "application", "item", "version")
+        for name, version, unknown in one.by("ha_web_wordpress_info", "application", "version", "unknown"):
+            if name not in found or found[name]["unknown"]:
+                its = [{"item": item, "version": new} for application, item, new in pending if application == name]
+                found[name] = {"version": version, "unknown": unknown, "pending": its}
     return found
