@@ -30,6 +30,7 @@ _COMMANDS = {
     "df -h": "storage_filling disk_full",
     "journalctl -k -p warning": "read_only",
     "journalctl -u ha-web-updates": "update_running update_stopped",
+    "journalctl -u ha-web-releases -n 40": "wordpress_outdated wordpress_unknown",
     "ha-web updates": "update_sources updates_unknown",
     f"{_PLAYBOOK}rolling_update -e tier=all -e update_all=true": "security_updates reboot_needed",
     "timedatectl": "clock_wrong",

@@ -31,6 +31,7 @@ _TEXTFILES = {
     "nfs": "storage",
     "exporter": "htaccess",
     "mail": "mail_queue",
+    "releases": "wordpress",
     **{x: x for x in ("scheduler", "backup", "acme", "floating_address")},
 }
 
