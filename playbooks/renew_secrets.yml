@@ -162,8 +162,8 @@
                    'test ! -d "$0" || find "$0/" -ignore_readdir_race -type f -name "sess_*" -delete',
                    "{{ item.folder }}"]
             chdir: /
-          loop: "{{ renewal.sessions if __php_config.store != 'shared' or inventory_hostname == ansible_play_hosts[0]
-            else [] }}"
+          loop: "{{ renewal.sessions if __php_config.folders != 'shared'
+            or inventory_hostname == ansible_play_hosts[0] else [] }}"
           loop_control:
             label: "{{ item.folder }}"
           changed_when: true

@@ -54,6 +54,9 @@
 - name: Reload web servers
   ansible.builtin.import_playbook: reload.yml
   vars: *prepared
+- name: Switch sessions to the database
+  ansible.builtin.import_playbook: sessions.yml
+  vars: *prepared
 - name: Change the users of applications
   ansible.builtin.import_playbook: users.yml
   vars: *prepared

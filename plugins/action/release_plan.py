@@ -47,7 +47,11 @@ class ActionModule(ActionBase):
         seen = {name: {host: said[name] for host, said in answers.items() if name in said} for name in names}
         if given["wanted"] == "audit":
             found = (findings(one.name, seen[one.name], host) for one in applications for host in given["hosts"])
-            return {"changed": False, "plans": [], "said": {"problems": list(chain.from_iterable(found))}}
+            return {
+                "changed": False,
+                "plans": [],
+                "said": {"problems": list(chain(*found, given.get("strangers", ())))},
+            }
         if given["wanted"] == "list":
             return {"changed": False, "plans": [asdict(listed(x, seen[x.name], _folder())) for x in applications]}
         try:

@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""What stands against the folders of PHP's sessions on a web server."""
+"""PHP's sessions on a web server: what stands against their folders, and how they get to another user."""
 
 from __future__ import annotations
 
 import grp
+import hashlib
 import os
 import pwd
 import stat
@@ -12,9 +13,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import nullcontext, suppress
 from typing import Any
 
+from ._atomic_write import replace
 from ._users import User, acting_as, owner_of
 
 Pool = Mapping[str, Any]
+LOCAL_SESSIONS = "/var/lib/php/ha-web-sessions"
+# The handler of sessions in the database, and a script for each pool that starts it.
+DATABASE_SESSIONS = "/etc/ha-web-php-sessions"
 # As many as the kernel follows.
 _LINKS = 40
 _PLAIN = os.O_NOFOLLOW | os.O_NONBLOCK
@@ -69,6 +74,12 @@ def copy(source: str, target: str, user: User) -> None:
                 content = file.read()
             with acting_as(user):
                 _store(f"{target}/{name}", content, times[name])
+
+
+def pass_on(former: str, key: str, user: User) -> None:
+    """Let the pool with this key take over the rows that the pool with the former one has by now."""
+    path = f"{DATABASE_SESSIONS}/former-{hashlib.sha256(key.encode()).hexdigest()}"
+    replace(path, former, 0o640, owner=(0, user.gid))
 
 
 def _store(path: str, content: bytes, time: int) -> None:

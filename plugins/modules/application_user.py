@@ -21,9 +21,9 @@ options:
         V(hold) has requests wait and reloads Apache, V(take) gives the new user its sessions and the server's
         folders, V(open) lets requests in, and V(end) records the new user.
       - Where root may change a share, V(lend) gives away most files before requests wait, V(give) the rest while they
-        do, and V(settle) restores the modes.
+        do, and V(settle) restores the modes. V(repair) gives to an application what others own in its shares.
     type: str
-    choices: [look, begin, lend, pause, hold, give, take, open, settle, end]
+    choices: [look, begin, lend, pause, hold, give, take, open, settle, end, repair]
     required: true
   applications: {description: As JSON from P(lvs.ha_web.role#lookup)., type: str}
   shares:
@@ -33,6 +33,8 @@ options:
     default: []
   former: {description: The numbers of the former users., type: list, elements: int, default: []}
   sessions: {description: The folder above those of the pools; empty to copy no sessions., type: str, default: ""}
+  leads: {description: Whether this server copies the sessions of a share., type: bool, default: false}
+  session_keys: {description: As JSON by pool; those of sessions in the database., type: str, default: "{}"}
 attributes:
   check_mode:
     description: Changes nothing.
@@ -52,6 +54,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+found: {description: What had another owner., returned: by the step repair, type: list, elements: dict}
 changing: {description: The applications whose user changes., returned: by the step look, type: list, elements: str}
 former: {description: The numbers of their former users., returned: by the step look, type: list, elements: int}
 pools: {description: Of those of their own C(application) C(user) and C(uid)., returned: by the step look, type: list}
@@ -62,9 +65,9 @@ import os
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, ReleaseError
-from ansible_collections.lvs.ha_web.plugins.module_utils._application.new_user import NewUsers, hand_over
+from ansible_collections.lvs.ha_web.plugins.module_utils._application.new_user import NewUsers, hand_over, repair
 
-STEPS = ["look", "begin", "lend", "pause", "hold", "give", "take", "open", "settle", "end"]
+STEPS = ["look", "begin", "lend", "pause", "hold", "give", "take", "open", "settle", "end", "repair"]
 
 
 def main() -> None:
@@ -75,6 +78,8 @@ def main() -> None:
             "shares": {"type": "list", "elements": "dict", "default": []},
             "former": {"type": "list", "elements": "int", "default": []},
             "sessions": {"type": "str", "default": ""},
+            "leads": {"type": "bool", "default": False},
+            "session_keys": {"type": "str", "default": "{}", "no_log": True},
         },
         supports_check_mode=True,
     )
@@ -84,12 +89,15 @@ def main() -> None:
         users = NewUsers([Application(**one) for one in json.loads(given["applications"] or "{}").values()])
         if step == "look":
             module.exit_json(**users.look(given["shares"]))
+        elif step == "repair":
+            found = repair(given["shares"], module.check_mode)
+            module.exit_json(changed=bool(found), found=found)
         elif module.check_mode:
             pass
         elif step in ("lend", "give", "settle"):
             hand_over(step, given["shares"], given["former"])
         elif step == "take":
-            users.take(given["sessions"])
+            users.take(given["sessions"], given["leads"], json.loads(given["session_keys"]))
         else:
             getattr(users, step)()
     except (ReleaseError, OSError) as error:

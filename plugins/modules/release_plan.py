@@ -28,6 +28,7 @@ options:
   dashboard_changes: {description: As the argument of C(deploy)., type: str, default: keep}
   copy: {description: Whether to copy the files of a folder that moves. Without it a move is refused., type: bool}
   absent: {description: Web servers outside the run; they prevent moves., type: list, elements: str, default: []}
+  strangers: {description: Findings of the shares' owners for V(audit)., type: list, elements: dict, default: []}
 extends_documentation_fragment:
   - lvs.ha_web.read_only
 """

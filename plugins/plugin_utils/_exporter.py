@@ -4,18 +4,22 @@
 
 from __future__ import annotations
 
+import ipaddress
 import json
 import posixpath
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
+
+from ansible.module_utils.parsing.convert_bool import boolean
 
 from ..module_utils import _quarantine
 from ..module_utils._galera.layout import FIGURES
 from ..module_utils._glusterfs.layout import RUN
 from ..module_utils._metrics import TEXTFILES
 from ..module_utils._problems import report
-from ._fields import Problems
+from ..module_utils._users import WEB_USER
+from ._fields import Problems, quote
 from ._role import Role
 from ._topology.declared.fields import names
 from ._topology.model import endpoint
@@ -25,6 +29,7 @@ from ._topology.tiers import INVENTORY_GROUPS, TIERS, exporters
 _REQUIRED = ("filesystem", "loadavg", "netdev", "textfile", "time")
 # Where the watchers of tiers write.
 _WATCHED = {"database": posixpath.dirname(FIGURES), "replicated_storage": RUN, "quarantine": _quarantine.RUN}
+_PROMETHEUS = 9090
 # A file system whose server is gone would block the scrape.
 _NO_FILE_SYSTEMS = (
     "^(autofs|binfmt_misc|bpf|ceph|cgroup2?|configfs|debugfs|devpts|devtmpfs|fuse.*|hugetlbfs|iso9660|mqueue|nfs4?|nfsd"
@@ -40,11 +45,13 @@ def configure(role: Role, apache_exporter: str | None = None) -> dict[str, Any]:
     if (secret := role["peer_secret"]) and not re.fullmatch("[0-9a-f]{32,}", str(secret)):
         remedy = "Generate one with openssl rand -hex 32, or leave it to the role monitor."
         problems.add("exporter_peer_secret", "is not 32 or more hexadecimal digits.", remedy)
+    clients = [one for written in role["clients"] if (one := _network(problems, written))]
     if problems.found:
         return {"errors": report(problems.found, "the settings of the exporters", "nothing was changed")}
     if apache_exporter is None:
         return {"errors": ""}
     sources = (source for one in node["openings"] if one["purpose"] == "monitor" for source in one["sources"])
+    scrapers = sorted({*sources, node["management_address"], *clients})
     daemons = _arguments(role, node, apache_exporter)
     return {
         "errors": "",
@@ -53,7 +60,42 @@ def configure(role: Role, apache_exporter: str | None = None) -> dict[str, Any]:
         "units": list(dict.fromkeys(unit for tier in node["tiers"] for unit in TIERS[tier].units)),
         "links": _links(role),
         "director": json.dumps(director(role.topology, role.host), indent=1) if "directors" in node["tiers"] else "",
-        "scrapers": sorted({*sources, node["management_address"]}),
+        "scrapers": scrapers,
+        "filter": _filter(role, scrapers),
+    }
+
+
+def _network(problems: Problems, written: Any) -> str:
+    try:
+        return str(ipaddress.ip_network(str(written).strip(), strict=False))
+    except ValueError:
+        problems.add("exporter_clients", f"{quote(written)} is no address or network.", "Write [192.0.2.0/24].")
+        return ""
+
+
+def _filter(role: Role, scrapers: Iterable[str]) -> dict[str, Any]:
+    """Return who may not ask for metrics: local users, and strangers where no firewall decides on those."""
+
+    def by_family(addresses: Iterable[str]) -> dict[str, list[str]]:
+        networks = [ipaddress.ip_network(one) for one in addresses]
+        return {
+            name: [str(one) for one in ipaddress.collapse_addresses(x for x in networks if x.version == version)]  # type: ignore[type-var]
+            for name, version in (("ip", 4), ("ip6", 6))
+        }
+
+    pools = role.other("php")["pools"] if "web" in role.node["tiers"] else []
+    # Those with a number of their own may have it among the system's.
+    of_pools = {one["user"] for one in pools if one.get("user")} | {
+        x.user for x in role.applications if 0 < x.uid < 1000
+    }
+    return {
+        "ports": sorted(exporters(list(TIERS)).values()),
+        "strangers": not boolean(role.variable("ha_web_firewall", bool(role.topology["overlay"]["network"])), False),
+        "clients": by_family(scrapers),
+        "listens": by_family([role.node["management_address"]]),
+        "nodes": by_family(one["management_address"] for one in role.topology["nodes"].values()),
+        "users": [*(f'"{name}"' for name in sorted({WEB_USER, *of_pools})), "1000-4294967294"],
+        "prometheus": _PROMETHEUS if role.host in role.topology["monitor"]["hosts"] else 0,
     }
 
 

@@ -32,7 +32,7 @@ from ansible.template import Templar
 
 from ..module_utils._application.model import Application
 from ..module_utils._problems import Problem, report
-from ._application import declaration
+from ._application import declaration, users
 from ._fields import Problems
 from ._inventory import plain
 from ._vault import undecryptable
@@ -127,7 +127,14 @@ class Role(Mapping[str, Any]):
     @cached_property
     def applications(self) -> list[Application]:
         problems = Problems()
-        found = declaration.read(problems, self.variable("ha_web_applications", []))
+        written = self.variable("ha_web_applications", [])
+        found = declaration.read(problems, written, self._users_of_pools() if written else ())
         if problems.found:
             raise UnavailableError(report(problems.found, "the applications", "nothing was changed"))
         return found
+
+    def _users_of_pools(self) -> list[str]:
+        """The topology has given the shares their owners by this, so it decides."""
+        if known := self.topology.get("applications"):
+            return [name for name, one in known.items() if one.get("user_of_pool")]
+        return users.of_their_pools(self.variable("apache_virtual_hosts"), self.variable("php_pools"))

@@ -42,10 +42,17 @@ def database_connections(topology: Mapping[str, Any]) -> int:
 
 def workers_of_host(memory_mib: int, opcache: int, node: Mapping[str, Any]) -> int:
     """Return how many fit, of all pools together."""
-    roles = node.get("roles", ())
-    taken = _BASE + opcache + sum(_OF_ROLES.get(role, 0) for role in roles) + _OF_GLUSTERFS_MOUNT * _on_glusterfs(node)
-    taken += buffer_pool_mib(memory_mib, shared=True) if "mariadb" in roles else 0
-    return (memory_mib - taken) // _STEP * _STEP // _WORKER
+    return (_left(memory_mib, node) - opcache) // _STEP * _STEP // _WORKER
+
+
+def php_mib(memory_mib: int, node: Mapping[str, Any]) -> int:
+    """Return the most that PHP-FPM may take. The others seldom use all that is counted for them."""
+    return max(2, max(_left(memory_mib, node), memory_mib * 2 // 5) // _STEP) * _STEP
+
+
+def image_mib(php: int) -> int:
+    """Return how much of it one process may give to ImageMagick, which keeps larger pictures on the disk."""
+    return max(1, min(php // 4 // _STEP, 8)) * _STEP
 
 
 def workers_of_pool(cores: int, pools: int, node: Mapping[str, Any], topology: Mapping[str, Any]) -> int:
@@ -57,6 +64,12 @@ def workers_of_pool(cores: int, pools: int, node: Mapping[str, Any], topology: M
         servers = len(topology["groups"]["web"]) or 1
         limits.append((database_connections(topology) - _SPARE_CONNECTIONS) // (2 * servers * pools))
     return max(USUAL_WORKERS, min(limits))
+
+
+def _left(memory_mib: int, node: Mapping[str, Any]) -> int:
+    roles = node.get("roles", ())
+    taken = _BASE + sum(_OF_ROLES.get(role, 0) for role in roles) + _OF_GLUSTERFS_MOUNT * _on_glusterfs(node)
+    return memory_mib - taken - (buffer_pool_mib(memory_mib, shared=True) if "mariadb" in roles else 0)
 
 
 def _on_glusterfs(node: Mapping[str, Any]) -> int:

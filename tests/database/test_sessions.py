@@ -4,10 +4,14 @@
 
 from __future__ import annotations
 
+import hashlib
 import json
 import os
+import shutil
 import subprocess
+import time
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 import pytest
 from lab.report import wait_for
@@ -21,12 +25,13 @@ HOLD = 'echo "holds\n"; fgets(STDIN);'
 class Pool:
     def __init__(self, site):
         self.folder = site.folder
+        self.handler = Path(shutil.copytree(REPO / "roles/php/files", site.folder / "handler"))
         self.settings = {"vip": "192.0.2.1", "database": "shop", "password": "shop", "key": "a"}
         self.settings |= {"lifetime": 1440, "lock_wait": 60}
 
     def start(self, session, code, **settings):
-        script = f"""require '{REPO}/roles/php/files/DatabaseSessions.php';
-            session_set_save_handler(new HaWeb\\DatabaseSessions(json_decode($argv[1], true)), false);
+        script = f"""require '{self.handler}/DatabaseSessions.php';
+            ($handler = new HaWeb\\DatabaseSessions(json_decode($argv[1], true)))->register();
             session_id($argv[2]); session_start() or exit('failed'); {code}"""
         ini = ["session.use_strict_mode=1", f"session.save_path={self.folder}", "display_errors=1", "log_errors=0"]
         command = ["php", *(f"-d{one}" for one in ini), "-r", script, json.dumps(self.settings | settings), session]
@@ -87,6 +92,62 @@ def test_sessions_in_files_are_taken_over(pool):
     assert [pool.request(one) for one in ("recent", "recent", "old")] == ["6", "7", "1"]
     pool.request("recent", "session_destroy();")
     assert pool.request("recent") == "1"
+
+
+def test_sessions_of_one_disk_reach_all_servers_and_end_there(pool):
+    own = pool.folder / "sess_local"
+    own.write_text("n|i:5;")
+    assert pool.request("", f"session_abort(); $handler->takeOver('{pool.folder}');") == ""
+    elsewhere = own.rename(pool.folder / "away")
+    assert pool.request("local") == "6"
+    pool.request("local", "session_destroy();")
+    elsewhere.rename(own)
+    assert pool.request("local") == "1"
+
+
+def test_sessions_stay_in_files_until_the_switch(pool):
+    since = pool.handler / "since"
+    since.touch()
+    os.utime(since, (time.time() + 3600,) * 2)
+    session = pool.new()
+    assert pool.request(session) == "2"
+    assert (pool.folder / f"sess_{session}").read_text() == "n|i:2;"
+    since.touch()
+    assert pool.request(session) == "3"
+    assert (pool.folder / f"sess_{session}").read_text() == "n|i:2;"
+
+
+def test_a_new_pool_takes_over_the_sessions_until_then_and_no_later_ones(site, pool):
+    kept, ended = pool.new(), pool.new()
+    site.write("UPDATE sessions SET expires = expires - 10")
+    later, former = pool.new(), pool.handler / f"former-{hashlib.sha256(b'new').hexdigest()}"
+    former.write_text("a")
+    os.utime(former, (time.time() - 5,) * 2)
+    pool.request(ended, "session_destroy();", key="new")
+    assert [pool.request(one, key="new") for one in (kept, kept, ended, later)] == ["2", "3", "1", "1"]
+    assert pool.request(kept, key="renewed") == "1"
+
+
+@pytest.mark.parametrize(
+    ("files", "fixed", "runs"),
+    [
+        ({}, False, ["pool.php"]),
+        ({"": "auto_prepend_file = '/waf.php'"}, False, ["/waf.php"]),
+        ({"": "auto_prepend_file = '/waf.php'"}, True, ["pool.php"]),
+        ({"": "auto_prepend_file = /waf.php", "a": "auto_prepend_file = none"}, False, []),
+        ({"": "; Wordfence\r\nauto_prepend_file=/waf.php\r\n", "a/b": "memory_limit = 1G"}, False, ["/waf.php"]),
+        ({"..": "auto_prepend_file = /above.php"}, False, ["pool.php"]),
+    ],
+)
+def test_the_script_of_a_user_ini_is_prepended_as_by_php(tmp_path, files, fixed, runs):
+    root = tmp_path / "root"
+    (root / "a/b").mkdir(parents=True)
+    for folder, text in files.items():
+        (root / folder / ".user.ini").write_text(text)
+    code = f"""require '{REPO}/roles/php/files/prepended.php';
+        $_SERVER = ['DOCUMENT_ROOT' => '{root}', 'SCRIPT_FILENAME' => '{root}/a/b/index.php'];
+        echo json_encode(HaWeb\\prepended('pool.php', {json.dumps(fixed)}));"""
+    assert json.loads(subprocess.check_output(["php", "-r", code])) == runs
 
 
 def test_lock_is_waited_for_and_ends_with_its_holder(pool):

@@ -16,9 +16,10 @@ from pathlib import Path
 from typing import Any
 
 from .._owners import Owner
-from .._php_sessions import copy
+from .._php_sessions import LOCAL_SESSIONS, copy, pass_on
 from .._shares.handover import Handover
 from .._shares.mounts import is_mounted
+from .._shares.strangers import stranger, take_back
 from .._users import HTTPD_GID
 from . import account, apache, gate
 from .model import Application, ReleaseError
@@ -69,12 +70,20 @@ class NewUsers:
             gate.close(one.user_gate)
         apache.reload()
 
-    def take(self, sessions: str) -> None:
+    def take(self, sessions: str, leads: bool, keys: Mapping[str, str]) -> None:
+        """``sessions`` is the folder above those of the pools, and ``keys`` are theirs in the database.
+
+        The server that ``leads`` copies the sessions of a share. Each adds those that it had on its own disk.
+        """
         for one in self._changing:
             node, pool = Node(one), self._former[one.name]["pool"]
             node.settle(hands_over=True)
-            if sessions and pool and one.pool and pool != one.pool:
-                copy(f"{sessions}/{pool}", f"{sessions}/{one.pool}", node.folders.user())
+            if not (pool and one.pool) or pool == one.pool:
+                continue
+            for source in {LOCAL_SESSIONS, *[sessions] * leads} if sessions else ():
+                copy(f"{source}/{pool}", f"{sessions}/{one.pool}", node.folders.user())
+            if {pool, one.pool} <= set(keys):
+                pass_on(keys[pool], keys[one.pool], node.folders.user())
 
     def open(self) -> None:
         for one in self._changing:
@@ -88,20 +97,40 @@ class NewUsers:
 def hand_over(step: str, shares: Sequence[Share], former: Sequence[int]) -> None:
     """Take a step of a handover. A share without an application holds sessions, and gets only its mode."""
     for share in shares:
-        owner, group, path = share["owner"], share["group"], share["path"]
+        path = share["path"]
         if share["mounted"] and not is_mounted(path):
             raise ReleaseError(f"the share {path} is not mounted. Fix its storage, and run this again.")
-        try:
-            uid = int(owner) if owner.isdigit() else pwd.getpwnam(owner).pw_uid
-            gid = int(group) if group.isdigit() else grp.getgrnam(group).gr_gid
-        except KeyError:
-            raise ReleaseError(f"{path} is to belong to {owner}:{group}, unknown here. Write their numbers.") from None
-        declared = Owner(uid, gid, int(share["mode"], 8))
+        declared = _declared(share)
         if share["application"]:
             getattr(Handover(path, declared, former, Path(JOURNALS, f"lent-{share['name']}")), step)()
         elif step == "settle":
-            os.chown(path, uid, gid)
+            os.chown(path, declared.uid, declared.gid)
             os.chmod(path, declared.mode)
+
+
+def repair(shares: Sequence[Share], check_mode: bool) -> list[dict[str, str]]:
+    """Give to its application what others own in a share; return a finding for each share that had such files."""
+    found = []
+    for share in shares:
+        # Where others may write, they may own. A share that is away is reported by its own role.
+        if int(share["mode"], 8) & 0o022 or not (is_mounted if share["mounted"] else os.path.isdir)(share["path"]):
+            continue
+        if path := stranger(share["path"], _declared(share)):
+            words = f"{path!r} belongs to another user than that of {share['application']}"
+            found.append({"subject": f"the share {share['name']}", "words": words, "aspect": "rendered"})
+            if not check_mode:
+                take_back(share["path"], _declared(share))
+    return found
+
+
+def _declared(share: Share) -> Owner:
+    owner, group, path = share["owner"], share["group"], share["path"]
+    try:
+        uid = int(owner) if owner.isdigit() else pwd.getpwnam(owner).pw_uid
+        gid = int(group) if group.isdigit() else grp.getgrnam(group).gr_gid
+    except KeyError:
+        raise ReleaseError(f"{path} is to belong to {owner}:{group}, unknown here. Write their numbers.") from None
+    return Owner(uid, gid, int(share["mode"], 8))
 
 
 def _require_given(application: Application, path: str) -> None:
@@ -112,5 +141,6 @@ def _require_given(application: Application, path: str) -> None:
         raise ReleaseError(
             f"{application.name}: its share {path} is on a server that is not ours. Nothing was changed. Turn its "
             f"maintenance on. In the share's folder on that server, run: chown -R {uid}:{group} . && chmod o= . && "
-            f"find . -type d -exec chmod {mode} {{}} +  Then run this again."
+            f"find . -type d -exec chmod {mode} {{}} +  Then run this again. Or keep the "
+            "application's user as it is: user: false is that of its pool."
         )

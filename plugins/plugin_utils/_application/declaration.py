@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from itertools import combinations
 from typing import Any
@@ -60,11 +60,11 @@ def is_git(application: Application) -> bool:
     return build.is_repository(application.source, application.ref)
 
 
-def read(problems: Problems, value: Any) -> list[Application]:
-    """What is wrong is left out, or the default, and reported."""
+def read(problems: Problems, value: Any, of_their_pools: Collection[str] = ()) -> list[Application]:
+    """What is wrong is left out, or the default, and reported. Those ``of_their_pools`` have that user by default."""
     found: list[Application] = []
     for name, entry in entries(problems, VARIABLE, value, KEYS, "{name: shop, source: shop.tar.gz}"):
-        one = _application(name, entry)
+        one = _application(name, entry, name not in of_their_pools)
         if name.startswith((".", "-")):
             entry.problem(f"its name begins with {quote(name[0])}.", "Begin it with a letter.")
         for other in found:
@@ -73,7 +73,7 @@ def read(problems: Problems, value: Any) -> list[Application]:
     return found
 
 
-def _application(name: str, entry: Entry) -> Application:
+def _application(name: str, entry: Entry, own_user: bool) -> Application:
     given, kind = entry.values, kinds.read(entry, KEYS)
     entry.values = kinds.merged({**kind, "upload_size": None}, given)
     public = "" if entry.get("public", "") in ("", ".", "./") else _inside(entry, "public", entry.get("public"))
@@ -84,7 +84,7 @@ def _application(name: str, entry: Entry) -> Application:
     once, back = _command(entry, "once"), _command(entry, "once_back")
     entry.values = {"hold": ["/"] if once or back else [], "warm": ["/"], **entry.values}
     database = _database(name, entry)
-    user, uid = users.read(name, entry)
+    user, uid = users.read(name, entry, own_user)
     one = Application(
         name=name,
         home=f"{HOMES}/{name}",

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""An application's user of its own: its keys, and the pool, shares and rules of Apache that follow from it."""
+"""An application's user: its keys, and the pool, shares and rules of Apache that follow from it."""
 
 from __future__ import annotations
 
@@ -22,15 +22,28 @@ _LONGEST = 32
 # Above those that adduser gives out, and within what a container has.
 _UIDS = range(61000, 63000)
 _RESERVED = re.compile(rf"root|nobody|global|{USUAL_POOL}|{WEB_USER}|ha-web-.*")
-_OF_ONE_POOL = ("name", "user", "group", "uid", "gid", "socket", "socket_owner", "status_path")
+_OF_ONE_POOL = ("name", "user", "group", "uid", "gid", "socket", "socket_owner", "status_path", "sessions_of")
+_USUAL_SITE = {"name": "site"}
 
 
-def read(name: str, entry: Entry) -> tuple[str, int]:
+def of_their_pools(hosts: Any, pools: Any) -> list[str]:
+    """Return the virtual hosts whose user the inventory has chosen by their PHP: a pool with one, or none of ours."""
+
+    def is_chosen(host: Mapping[str, Any]) -> bool:
+        pool = host.get("php_pool", USUAL_POOL)
+        user = named(pools, pool).get("user") if pool != USUAL_POOL else None
+        return "php_socket" in host or not pool or user not in (None, WEB_USER)
+
+    listed = hosts if isinstance(hosts, list) else []
+    return [str(host.get("name")) for host in listed if isinstance(host, dict) and is_chosen(host)]
+
+
+def read(name: str, entry: Entry, by_default: bool) -> tuple[str, int]:
     """Return its name and number, or nothing. The number follows from the name alone, so all hosts agree on it."""
-    value = entry.get("user")
+    value = entry.get("user", by_default)
     if kinds.is_off(value):
         if "uid" in entry:
-            entry.problem("uid without user.", "Write user: true too, or remove it.")
+            entry.problem("uid without a user of its own.", "Write user: true, or remove uid.")
         return "", 0
     user = _derived_name(name) if kinds.is_on(value) else str(value).strip()
     if not isinstance(value, (str, int)) or not _NAME.fullmatch(user):
@@ -64,13 +77,21 @@ def pools(value: Any, hosts: Any, applications: Sequence[Application]) -> Any:
         usual, given = named(value, usual_pool(one, hosts)), named(value, one.user)
         pool = {**{key: setting for key, setting in usual.items() if key not in _OF_ONE_POOL}, **given}
         pool |= {"name": one.user, "user": one.user, "uid": one.uid, "gid": one.uid}
-        pool.setdefault("sessions_of", usual.get("name", USUAL_POOL))
         if isinstance(pool.get("env") or {}, dict):
             pool["env"] = {**(pool.get("env") or {}), "TMPDIR": f"{TEMPORARY}/{one.user}"}
         if isinstance(pool.get("open_basedir"), list):
             pool["open_basedir"] = [*pool["open_basedir"], f"{TEMPORARY}/{one.user}"]
         own[one.user] = pool
     return [*(one for one in value if not any(one is named(value, user) for user in own)), *own.values()]
+
+
+def without_sites(hosts: Any, applications: Sequence[Application]) -> set[str]:
+    """Return the pools that only lend their settings to those of users. Apache's usual site may still ask them."""
+    own = {one.name for one in applications if one.uid}
+    others = [one for one in hosts or () if isinstance(one, dict) and one.get("name") not in own and one != _USUAL_SITE]
+    asked = {str(one.get("php_pool", USUAL_POOL)) for one in others}
+    asked |= {str(usual_pool(one, hosts)) for one in applications if not one.uid}
+    return {USUAL_POOL, *(str(usual_pool(one, hosts)) for one in applications)} - asked if own else set()
 
 
 def conflicts(value: Any, hosts: Any, applications: Sequence[Application]) -> Iterator[Problem]:

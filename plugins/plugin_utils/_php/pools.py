@@ -8,10 +8,11 @@ import difflib
 import ipaddress
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 from urllib.parse import quote as encode
 
+from ...module_utils._php_sessions import DATABASE_SESSIONS, LOCAL_SESSIONS
 from ...module_utils._problems import Problem
 from ...module_utils._users import WEB_USER
 from .._fields import CORRECT, PORTS, REQUEST_TIME, Entry, Problems, entries, escaped, quote, quote_name, whole
@@ -21,10 +22,7 @@ from .._sizing import USUAL_WORKERS
 PING_PATH = "/health"
 SOCKET = "/run/php/ha-web-{name}.sock"
 LOG = "/var/log/ha-web-php-{name}.{kind}.log"
-LOCAL_SESSIONS = "/var/lib/php/ha-web-sessions"
 SHARED_SESSIONS = "/srv/ha-web/shared/sessions"
-# The handler of sessions in the database, and a script for each pool that starts it.
-DATABASE_SESSIONS = "/etc/ha-web-php-sessions"
 # Of the role eaccelerator: the functions, and what has a pool load them.
 EACCELERATOR = "/usr/local/share/ha-web/eaccelerator"
 EACCELERATOR_POOLS = "/etc/ha-web-eaccelerator"
@@ -110,6 +108,8 @@ class Sessions:
     database: int = 0
     timeout: float = 1.0
     lock_wait: int = 5
+    # Where the role keeps a folder for each pool: files or shared, as the stores; empty where it keeps none.
+    folders: str = "files"
 
 
 @dataclass(frozen=True)
@@ -135,6 +135,7 @@ def read(values: Mapping[str, Any]) -> tuple[list[Pool], list[Problem]]:
     """Read the role's variables by their names without php_; what is wrong is left out and reported."""
     problems = Problems()
     sessions = _sessions(problems, values.get("sessions"))
+    sessions = replace(sessions, folders=values.get("session_folders", sessions.folders))
     time = problems.integer("ha_web_request_time", "", values.get("request_time"), REQUEST_TIME, 60)
     # The slow log stops a worker by a signal. If that one waits for a lock, GlusterFS 10 deadlocks all who want it.
     slow = 0 if values.get("mounts_glusterfs") or 0 < time <= 5 else 5
@@ -153,6 +154,11 @@ def read(values: Mapping[str, Any]) -> tuple[list[Pool], list[Problem]]:
 
 def store_of(sessions: Any) -> str:
     return _sessions(Problems(), sessions).store
+
+
+def leaves_store_open(sessions: Any) -> bool:
+    """Tell whether php_sessions leaves it to the cluster where they are."""
+    return sessions is None or (isinstance(sessions, dict) and not {"store", "path"} & set(sessions))
 
 
 def unknown_packages(wanted: Sequence[str], known: Collection[str], version: str) -> Iterator[Problem]:
@@ -247,7 +253,7 @@ def _pool(entry: Entry, name: str, sessions: Sessions, time: int, slow: int) -> 
     if "root" in (user, group):
         entry.problem("would run as root.", "Choose an unprivileged user, such as ha-" + (name or "api") + ".")
     uid, gid = (entry.integer(key, (1, 65533), 0) or None for key in ("uid", "gid"))
-    if sessions.store == "shared" and user != WEB_USER and not uid:
+    if sessions.folders == "shared" and user != WEB_USER and not uid:
         entry.problem(
             f"sessions are shared, but user {user} has no fixed uid.",
             "Set uid, the same on all web servers: shared storage identifies users by number.",
@@ -285,7 +291,7 @@ def _pool(entry: Entry, name: str, sessions: Sessions, time: int, slow: int) -> 
         values["access.format"] = '"%t %m %r%Q%q %s %{mili}dms %{kilo}MkB %C%%"'
     if "chdir" in entry:
         values["chdir"] = _path(entry, "chdir", "")
-    path = f"{sessions.path}/{name}" if sessions.store in ("files", "shared") else ""
+    path = f"{sessions.path}/{name}" if sessions.folders else ""
     values |= _php(entry, name, sessions, path, terminate)
     values |= _further(entry)
     include = f"{EACCELERATOR_POOLS}/{name}.conf" if entry.boolean("eaccelerator_api", False) else ""
@@ -352,8 +358,8 @@ def _php(entry: Entry, name: str, sessions: Sessions, path: str, terminate: int)
                 values[f"{key}[{setting}]"] = ini(value)
     directories = [_absolute(entry, "open_basedir", one) for one in entry.items("open_basedir")]
     if directories:
-        directories += [path] if path else []
-        directories += [DATABASE_SESSIONS, f"{sessions.path}/{name}"] if sessions.store == "database" else []
+        directories += [DATABASE_SESSIONS] if sessions.store == "database" else []
+        directories += [f"{sessions.path}/{name}"] if path or sessions.store == "database" else []
         directories += [EACCELERATOR, EACCELERATOR_POOLS] if entry.boolean("eaccelerator_api", False) else []
         values["php_admin_value[open_basedir]"] = escaped(":".join(directories))
     return values
@@ -411,6 +417,7 @@ def _sessions(problems: Problems, value: Any) -> Sessions:
         database=entry.integer("database", (0, 10**6), 0),
         timeout=entry.seconds("timeout", (0.1, 60.0), 1.0),
         lock_wait=entry.integer("lock_wait", (1, 3600), 5),
+        folders=store if store in ("files", "shared") else "",
     )
 
 
@@ -461,13 +468,13 @@ def _session_minutes(directives: Mapping[str, str]) -> int:
 def _session_settings(sessions: Sessions, name: str, pool: str, path: str, terminate: int) -> dict[str, str]:
     """The settings of php.ini that put a pool's sessions where they belong. Pools do not see each other's."""
     common = {"session.gc_maxlifetime": str(sessions.lifetime)}
-    if path:
+    if sessions.store in ("files", "shared"):
         # Debian's timer cleans its own directory alone, and turns PHP's collection off. On shared storage that takes a
         # request many seconds, so the role has a timer of its own for it.
         collection = {"session.gc_probability": str(int(sessions.store == "files")), "session.gc_divisor": "1000"}
         return {"session.save_handler": "files", "session.save_path": path, **common, **collection}
     if sessions.store == "database":
-        # The handler takes over the sessions that it finds in this folder.
+        # The handler takes over the sessions that it finds in this folder. Symfony and its like go on using it.
         collection = {"session.gc_probability": "1", "session.gc_divisor": "1000"}
         return {"session.save_path": f"{sessions.path}/{name}", **common, **collection}
     prefix = f"ha-web:{pool}:"

@@ -9,7 +9,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
-from ...module_utils._application.model import Application
+from ...module_utils._application.model import Application, is_below
+from ...module_utils._galera.layout import SESSIONS_DATABASE
+from ...module_utils._php_sessions import DATABASE_SESSIONS, LOCAL_SESSIONS
 from ...module_utils._problems import Problem, report
 from .. import _sizing
 from .._apache.hosts import mpm
@@ -18,8 +20,8 @@ from .._fields import Problems, whole
 from .._inventory import plain
 from .._mail.role import submission
 from .._role import Role
-from . import command_line, database_sessions
-from .pools import DATABASE_SESSIONS, OBSOLETE, PM_KEYS, ini, read, store_of, unknown_packages
+from . import apcu, command_line, database_sessions
+from .pools import OBSOLETE, PM_KEYS, SHARED_SESSIONS, ini, leaves_store_open, read, store_of, unknown_packages
 
 # What tasks may show of a pool: its directives can hold secrets.
 _IDENTITY = ("user", "uid", "group", "gid", "session_path")
@@ -45,6 +47,7 @@ def configure(
         values["pools"] = _with_workers(
             role, values["pools"], cores, _sizing.workers_of_host(memory, opcache, role.node)
         )
+    memory_max = whole(values.get("memory_max")) or _sizing.php_mib(memory, role.node)
     # In a validation, which knows no version, the role mail reports the relay's errors.
     pools, problems = read({**values, "mail_relay": role.variable("ha_web_mail_relay") if version else None})
     mail = submission(role)
@@ -55,7 +58,10 @@ def configure(
     packages = _packages(values["extensions"], version, store)
     problems += unknown_packages(packages, available, version)
     problems += users.conflicts(role["pools"], role.variable("apache_virtual_hosts"), role.applications)
-    trusted = len({pool.user for pool in pools}) == 1 and not _of_eaccelerator(role, "allowed_admin_path")
+    idle = users.without_sites(role.variable("apache_virtual_hosts"), role.applications)
+    trusted = len({pool.user for pool in pools if pool.name not in idle}) == 1 and not _of_eaccelerator(
+        role, "allowed_admin_path"
+    )
     return {
         "errors": _errors(filter(role.defines, OBSOLETE), problems),
         # msmtp is in every Debian.
@@ -67,9 +73,12 @@ def configure(
         "opcache_mib": opcache,
         # They are taken from that memory, which the inventory may make smaller.
         "strings_mib": 16 if _sizes_opcache(role) else opcache // 8,
+        "memory_max_mib": memory_max,
+        "image_mib": _sizing.image_mib(memory_max) if any(one.endswith("-imagick") for one in packages) else 0,
         "store": store,
+        "folders": values["session_folders"],
         "session_folder": DATABASE_SESSIONS,
-        "session_scripts": list(database_sessions.scripts(role, values, in_database)),
+        "session_scripts": list(database_sessions.scripts(role, values, in_database, _with_former_users(role))),
         "own_users": sorted({one.user for one in _with_former_users(role) if one.uid}),
         "releases": {one.folder("").rstrip("/"): _release_settings(one, trusted) for one in role.applications},
         "uses_database": _uses_database(role),
@@ -84,7 +93,7 @@ def configure(
 
 def check_cluster(role: Role, problems: Problems) -> None:
     php = configure(role)
-    if php["store"] != "shared":
+    if php["folders"] != "shared":
         return
     mounts = {one["name"]: one["path"] for one in role.node["mounts"]}
     exports = [one for node in role.topology["nodes"].values() for one in node["exports"] if one["name"] in mounts]
@@ -116,8 +125,11 @@ def variables(role: Role, former_users: bool = True) -> dict[str, Any]:
         }
     applications = _with_former_users(role) if former_users else role.applications
     values["pools"] = users.pools(values["pools"], role.variable("apache_virtual_hosts"), applications)
-    if store_of(values["sessions"]) == "database" and isinstance(values["pools"], list):
-        values |= database_sessions.variables(values, [one["path"] for one in role.node.get("mounts", ())])
+    values |= _sessions(role, values["sessions"])
+    if isinstance(values["pools"], list):
+        values["pools"] = apcu.apart(values["pools"], role.applications)
+        if store_of(values["sessions"]) == "database":
+            values |= database_sessions.variables(values)
     extensions = derived.extensions(values["extensions"], role.applications)
     mounts_glusterfs = any(one["type"] == "glusterfs" for one in role.node.get("mounts", ()))
     return {**values, "extensions": extensions, "mounts_glusterfs": mounts_glusterfs}
@@ -141,6 +153,32 @@ def php_settings(settings: Mapping[str, Any]) -> dict[str, str]:
     return {name: ini(value) for name, value in plain(settings).items()}
 
 
+def _sessions(role: Role, given: Any) -> dict[str, Any]:
+    """Return php_sessions with its store, and where the pools have their folders of sessions.
+
+    Beside the database they have those that they would have without it.
+    """
+    mounts = [one["path"] for one in role.node.get("mounts", ())]
+
+    def place(path: Any) -> str:
+        return "shared" if any(is_below(str(path), mount) for mount in mounts) else "files"
+
+    usual = place(SHARED_SESSIONS) if any(one.sessions for one in role.applications) else "files"
+    is_open, databases = leaves_store_open(given), role.topology.get("database", {}).get("databases", ())
+    if is_open:
+        given = {
+            "store": "database" if any(x["name"] == SESSIONS_DATABASE for x in databases) else usual,
+            **(given or {}),
+        }
+    if (store := store_of(given)) != "database":
+        return {"sessions": given, "session_folders": store if store in ("files", "shared") else ""}
+    # Without applications nothing has prepared a share for the pools' users, so its files are only taken over.
+    kept = is_open or role.applications
+    former = usual if kept else place(SHARED_SESSIONS)
+    given = {"path": SHARED_SESSIONS if former == "shared" else LOCAL_SESSIONS, **given}
+    return {"sessions": given, "session_folders": place(given["path"]) if kept else ""}
+
+
 def _with_workers(role: Role, pools: list[Any], cores: int, fitting: int) -> list[Any]:
     """Pools that give no number of workers share the memory that the others leave, and half of Apache's workers."""
 
@@ -148,13 +186,21 @@ def _with_workers(role: Role, pools: list[Any], cores: int, fitting: int) -> lis
         return isinstance(pool, dict) and all(pool.get(key) is None for key in ("max_children", *PM_KEYS["dynamic"]))
 
     # Without the pools of former users, which go in the same run.
-    lasting = [one for one in variables(role, former_users=False)["pools"] if isinstance(one, dict)]
+    idle = users.without_sites(role.variable("apache_virtual_hosts"), role.applications)
+    declared = variables(role, former_users=False)["pools"]
+    lasting = [one for one in declared if isinstance(one, dict) and str(one.get("name")) not in idle]
     taken = sum(whole(one.get("max_children")) or _sizing.USUAL_WORKERS for one in lasting if not is_open(one))
     sharing = max(1, sum(map(is_open, lasting)))
     of_apache = (mpm(role.variable("apache_mpm"))["max_request_workers"] // 2 - taken) // sharing
     useful = _sizing.workers_of_pool(cores, max(1, len(lasting)), role.node, role.topology)
     workers = min((fitting - taken) // sharing, useful, max(_sizing.USUAL_WORKERS, of_apache))
-    return [{**one, "max_children": max(_sizing.FEWEST_WORKERS, workers)} if is_open(one) else one for one in pools]
+
+    def sized(pool: dict[str, Any]) -> dict[str, Any]:
+        rests = str(pool.get("name")) in idle and pool.get("pm", "dynamic") == "dynamic"
+        few = {"start_servers": 1, "min_spare_servers": 1} if rests else {}
+        return {**pool, **few, "max_children": max(_sizing.FEWEST_WORKERS, workers)}
+
+    return [sized(one) if is_open(one) else one for one in pools]
 
 
 def _with_former_users(role: Role) -> list[Application]:

@@ -656,6 +656,8 @@ class Entrance:
     address: str
     port: int
     tls: bool
+    # Whether it runs as the user of a pool, and not as one of its own.
+    user_of_pool: bool = False
 
 
 @dataclass

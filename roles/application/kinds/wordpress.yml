@@ -12,7 +12,6 @@ beside_uploads: [cache, et-cache, litespeed, updraft, uploads-webpc, webp-expres
 local: [wp-content/wflogs]
 private: [/wp-config.php, /wp-admin/setup-config.php, /wp-content/wflogs]
 installer: /wp-admin/install.php
-sessions: false
 hold: [/wp-admin]
 logins: [/wp-login.php, /xmlrpc.php]
 login_cookies: [wordpress_logged_in_*, wordpress_sec_*, wordpress_rec_*, wp-postpass_*, comment_author_*,
@@ -50,6 +49,8 @@ tasks:
 
 with_administrator:
   database: true
+  # Those of plugins are in the database, and need no share.
+  sessions: false
   secrets: [AUTH_KEY, SECURE_AUTH_KEY, LOGGED_IN_KEY, NONCE_KEY,
             AUTH_SALT, SECURE_AUTH_SALT, LOGGED_IN_SALT, NONCE_SALT]
   settings:

@@ -34,8 +34,9 @@
     - name: Give sessions, folders and files to the new users
       lvs.ha_web.application_user:
         step: take
-        sessions: "{{ __php_config.identities[0].session_path | dirname
-          if __php_config.store != 'shared' or inventory_hostname == __application_hosts[0] else '' }}"
+        sessions: "{{ __php_config.identities[0].session_path | dirname }}"
+        leads: "{{ __php_config.folders != 'shared' or inventory_hostname == __application_hosts[0] }}"
+        session_keys: "{{ __php_config.session_scripts | items2dict('pool', 'key') | to_json }}"
 
     - name: Let requests in
       lvs.ha_web.application_user:

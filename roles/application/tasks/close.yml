@@ -7,3 +7,6 @@
     step: close
     applications: "{{ __application_config.chosen }}"
     declared: "{{ __application_config.declared }}"
+
+- name: Repair the owners of shares
+  ansible.builtin.import_tasks: repair_shares.yml

@@ -16,3 +16,4 @@ exporter_collectors:
   - uname
   - vmstat
 exporter_peer_secret: ""
+exporter_clients: []

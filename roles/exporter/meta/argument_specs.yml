@@ -39,6 +39,14 @@ argument_specs:
           - Without it, a web server only publishes metrics.
         type: str
         default: ""
+      exporter_clients:
+        description:
+          - Addresses or networks that may read the metrics beside the monitor, such as a Prometheus of your own.
+          - Where the firewall is on, name them in C(firewall_allow) too.
+        type: list
+        elements: str
+        default: []
+        version_added: 0.7.0
   audit:
     short_description: Audit the exporters
     version_added: 0.3.0

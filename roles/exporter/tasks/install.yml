@@ -12,3 +12,9 @@
   lvs.ha_web.ensure:
     role: "{{ __exporter_role }}"
     steps: "{{ __exporter_steps }}"
+
+- name: Keep the packet filter in the kernel
+  ansible.builtin.include_role:
+    name: lvs.ha_web.packages
+    tasks_from: keep
+  when: packages_kept is not defined

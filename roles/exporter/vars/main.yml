@@ -6,9 +6,14 @@ __exporter_steps: "{{ __exporter_steps_of_all + (__exporter_steps_of_directors i
 __exporter_steps_of_all:
   - apt:
       name: "{{ __exporter_config.daemons | map(attribute='unit') + (['openssl'] if __exporter_certified else []) }}"
-  - apt: {name: [python3]}
-  - file: {path: "{item}", state: directory}
-    each: ["{{ __exporter_links | dirname }}", "{{ __exporter_links }}"]
+  - apt: {name: [python3, nftables]}
+  - file: {path: "{{ __exporter_filter | dirname }}", state: directory}
+  - template: {src: filter.service.j2, dest: /etc/systemd/system/ha-web-metrics-filter.service}
+  - template: {src: filter.nft.j2, dest: "{{ __exporter_filter }}", validate: nft --check --file %s}
+    read_by: ha-web-metrics-filter
+  - systemd_service: {name: ha-web-metrics-filter, state: started, enabled: true}
+    status: nft list table inet ha_web_metrics
+  - file: {path: "{{ __exporter_links }}", state: directory}
     when: "{{ __exporter_config.links | length > 0 }}"
   - file: {path: "{item[path]}", src: "{item[src]}", state: link, force: true}
     each: "{{ __exporter_config.links }}"
@@ -57,7 +62,6 @@ __exporter_steps_of_directors:
   - user: {name: "{{ __exporter_user }}", group: "{{ __exporter_user }}"}
   # Readers replace their files there.
   - file: {path: "{{ __exporter_textfiles }}", state: directory, group: "{{ __exporter_user }}", mode: "0775"}
-  - file: {path: "{{ __exporter_configuration | dirname }}", state: directory}
   - copy: {content: "{{ __exporter_config.director }}\n", dest: "{{ __exporter_configuration }}"}
     restarts: &readers [ha-web-notify, ha-web-ipvs-reader]
   - template: {src: "{item}.service.j2", dest: "/etc/systemd/system/{item}.service"}
@@ -105,6 +109,7 @@ __exporter_scheduled: "{{ 'scheduler' in ha_web_topology.nodes[inventory_hostnam
 
 __exporter_user: ha-web-exporter
 __exporter_textfiles: /var/lib/prometheus/node-exporter
+__exporter_filter: /etc/ha-web-exporter/filter.nft
 __exporter_links: /etc/ha-web-exporter/textfiles
 __exporter_configuration: /etc/ha-web-exporter/director.json
 # Of the role apache.

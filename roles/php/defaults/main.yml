@@ -7,5 +7,5 @@ php_settings: {}
 php_cli_settings: {}
 php_pools:
   - name: www
-php_sessions:
-  store: "{{ lookup('lvs.ha_web.role', 'application').sessions if ha_web_applications is defined else 'files' }}"
+php_sessions: {}
+php_memory_max: 0

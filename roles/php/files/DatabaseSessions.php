@@ -23,6 +23,8 @@ final class DatabaseSessions implements \SessionHandlerInterface, \SessionUpdate
     // An unchanged session is renewed no more often.
     private const RENEWAL_S = 60;
     private const CIPHER = 'aes-256-gcm';
+    // Until the time of this file, sessions stay in files: all servers switch at one moment.
+    private const SINCE = __DIR__ . '/since';
 
     private array $settings;
     private ?\PDO $connection = null;
@@ -35,6 +37,27 @@ final class DatabaseSessions implements \SessionHandlerInterface, \SessionUpdate
     public function __construct(array $settings)
     {
         $this->settings = $settings;
+    }
+
+    public function register(): void
+    {
+        if (self::since() <= time()) {
+            session_set_save_handler($this, false);
+        }
+    }
+
+    /** Waits for the switch, and gives each session of a folder its row. */
+    public function takeOver(string $folder): void
+    {
+        sleep(max(0, self::since() - time()));
+        foreach (glob("$folder/sess_*") as $file) {
+            $id = substr(basename($file), strlen('sess_'));
+            $this->open($folder, '');
+            if ($this->load($id) === null && ($data = $this->content($id, null))) {
+                $this->write($id, $data) || exit(1);
+            }
+            $this->close();
+        }
     }
 
     public function open($path, $name): bool
@@ -83,9 +106,10 @@ final class DatabaseSessions implements \SessionHandlerInterface, \SessionUpdate
 
     public function destroy($id): bool
     {
-        $file = $this->formerFile($id);
-        $delete = fn () => (bool) $this->run('DELETE FROM sessions WHERE name = ?', $this->name($id));
-        return ($file === null || unlink($file)) && $this->reporting(fn () => $this->retry($delete));
+        // An empty row stays, so that no server takes the session over again from where it was before.
+        $empty = "REPLACE sessions SET version = '', data = '', expires = ?, name = ?";
+        $end = fn () => (bool) $this->run($empty, $this->expiry(), $this->name($id));
+        return $this->reporting(fn () => $this->retry($end));
     }
 
     #[\ReturnTypeWillChange]
@@ -109,12 +133,12 @@ final class DatabaseSessions implements \SessionHandlerInterface, \SessionUpdate
         return $this->row;
     }
 
-    private function select(string $id): ?array
+    private function select(string $id, ?string $key = null): ?array
     {
         // A new writer may not yet have applied what the former has confirmed.
         $current = 'SET STATEMENT wsrep_sync_wait = 1 FOR';
-        $found = $this->run("$current SELECT version, expires, data FROM sessions WHERE name = ?", $this->name($id));
-        return $found->fetch(\PDO::FETCH_ASSOC) ?: null;
+        $select = "$current SELECT version, expires, data FROM sessions WHERE name = ?";
+        return $this->run($select, $this->name($id, $key))->fetch(\PDO::FETCH_ASSOC) ?: null;
     }
 
     private function replace(string $id, array $new): bool
@@ -134,16 +158,31 @@ final class DatabaseSessions implements \SessionHandlerInterface, \SessionUpdate
 
     private function content(string $id, ?array $row): ?string
     {
+        [$row, $key] = $row === null ? $this->formerRow($id) : [$row, null];
         if ($row === null) {
             $file = $this->formerFile($id);
             $data = $file !== null && filemtime($file) > time() - $this->lifetime() ? $this->readLocked($file) : false;
         } else {
             [$tag, $sealed] = [substr($row['data'], 0, 16), substr($row['data'], 16)];
             $data = $row['expires'] < time() || strlen($tag) < 16 ? false : openssl_decrypt(
-                $sealed, self::CIPHER, $this->derive('key', $id), OPENSSL_RAW_DATA, hex2bin($row['version']), $tag
+                $sealed, self::CIPHER, $this->derive('key', $id, $key), OPENSSL_RAW_DATA, hex2bin($row['version']), $tag
             );
         }
         return $data === false ? null : $data;
+    }
+
+    /** The session as it was before the application got this pool, with its key. Later rows are a stranger's. */
+    private function formerRow(string $id): array
+    {
+        $file = __DIR__ . '/former-' . hash('sha256', $this->settings['key']);
+        $last = is_file($file) ? filemtime($file) + $this->lifetime() + self::RENEWAL_S : 0;
+        if ($last < time()) {
+            return [null, null];
+        }
+        $key = file_get_contents($file);
+        $row = $this->retry(fn () => $this->select($id, $key));
+        // One that has ended since does not come back from a file.
+        return [$row && $row['expires'] > $last ? ['expires' => 0] + $row : $row, $key];
     }
 
     /** Where the session was before the store changed. As PHP, it takes no file of another user. */
@@ -220,13 +259,18 @@ final class DatabaseSessions implements \SessionHandlerInterface, \SessionUpdate
         return time() + $this->lifetime() + self::RENEWAL_S;
     }
 
-    private function name(string $id): string
+    private function name(string $id, ?string $key = null): string
     {
-        return bin2hex($this->derive('name', $id));
+        return bin2hex($this->derive('name', $id, $key));
     }
 
-    private function derive(string $what, string $id): string
+    private function derive(string $what, string $id, ?string $key = null): string
     {
-        return hash_hmac('sha256', "$what $id", $this->settings['key'], true);
+        return hash_hmac('sha256', "$what $id", $key ?? $this->settings['key'], true);
+    }
+
+    private static function since(): int
+    {
+        return is_file(self::SINCE) ? filemtime(self::SINCE) : 0;
     }
 }

@@ -46,12 +46,19 @@ argument_specs:
         description:
           - Where sessions are stored. C(store) is V(files), on the local disk, V(shared), V(database), V(memcached) or
             V(redis).
-          - By default the store is V(files), or V(shared) if an application has sessions and the cluster has storage.
+          - By default the store is V(database) where the cluster has one, and applications or web servers that use it.
+            Otherwise it is V(shared) if there are applications and storage, and else V(files).
           - The role's README shows the keys of each store and what it costs.
         type: dict
-        default:
-          store: "{{ lookup('lvs.ha_web.role', 'application').sessions
-            if ha_web_applications is defined else 'files' }}"
+        default: {}
+      php_memory_max:
+        description:
+          - The MiB that PHP-FPM and all that it starts may take together. Beyond that the kernel ends its largest
+            process. Tasks have the same limit, and so have workers.
+          - With V(0) it is what the host's other roles leave, and at least two fifths of its memory.
+        type: int
+        default: 0
+        version_added: 0.7.0
   uninstall:
     short_description: Uninstall PHP-FPM
     version_added: 0.3.0

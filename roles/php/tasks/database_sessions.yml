@@ -15,3 +15,17 @@
   ansible.builtin.set_fact:
     __php_config: "{{ lookup('lvs.ha_web.role', 'php', version=__php_version, hardware=__php_hardware) }}"
   no_log: true
+
+# Servers with different stores would lose what visitors change. So all of them switch at one moment, after their reloads.
+- name: Postpone the switch of sessions from files to the database
+  when: __php_sessions_in_files and __reload_later | default(false) and not ansible_check_mode
+  block:
+    - name: Keep sessions in files for now
+      ansible.builtin.shell:
+        cmd: install --directory {{ __php_switch | dirname }} && touch --date="10 years" {{ __php_switch }}
+      changed_when: true
+
+    - name: Add the server to those whose sessions switch
+      ansible.builtin.group_by:
+        key: ha_web_with_sessions_in_files
+      changed_when: false

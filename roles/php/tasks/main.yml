@@ -16,11 +16,11 @@
   lvs.ha_web.ensure:
     role: "{{ __php_role | lvs.ha_web.footprint(__php_steps) }}"
     steps: "{{ __php_steps.install }}"
-  when: __php_config.packages is not subset(packages_installed) or __php_config.store == 'shared'
+  when: __php_config.packages is not subset(packages_installed) or __php_config.folders == 'shared'
 
 - name: Prepare the shared storage for sessions
   ansible.builtin.include_tasks: shared_sessions.yml
-  when: __php_config.store == 'shared'
+  when: __php_config.folders == 'shared'
 
 - name: Configure and start PHP-FPM
   lvs.ha_web.ensure:

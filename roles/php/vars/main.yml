@@ -23,7 +23,7 @@ __php_steps:
     - copy: {content: "e {{ __php_temporary }}/* - - - 10d\n", dest: /etc/tmpfiles.d/ha-web-php.conf}
       present: "{{ __php_has_own_users }}"
     - file: {path: "{{ __php_config.pools[0].session_path | dirname }}", state: directory, mode: "0711"}
-      when: "{{ __php_config.store == 'files' }}"
+      when: "{{ __php_config.folders == 'files' }}"
     - file:
         path: "{item[session_path]}"
         state: directory
@@ -31,11 +31,12 @@ __php_steps:
         group: "{item[group]}"
         mode: "0700"
       each: "{{ __php_config.identities }}"
-      when: "{{ __php_config.store == 'files' }}"
+      when: "{{ __php_config.folders == 'files' }}"
     # They stay when the store changes: PHP-FPM needs them until its reload.
     - file: {path: "{{ __php_config.session_folder }}", state: directory}
       when: "{{ __php_config.store == 'database' }}"
-    - copy: {src: DatabaseSessions.php, dest: "{{ __php_config.session_folder }}/DatabaseSessions.php"}
+    - copy: {src: "{item}", dest: "{{ __php_config.session_folder }}/{item}"}
+      each: [DatabaseSessions.php, prepended.php]
       when: "{{ __php_config.store == 'database' }}"
       read_by: "{{ __php_service_name }}"
     - template: {src: database-sessions.php.j2, dest: "{item[path]}", group: "{item[group]}", mode: "0640"}
@@ -66,12 +67,26 @@ __php_steps:
         values: {net.ipv4.tcp_keepalive_time: 3, net.ipv4.tcp_keepalive_intvl: 3, net.ipv4.tcp_keepalive_probes: 127}
       when: "{{ __php_config.uses_database }}"
     - template: {src: logrotate.j2, dest: /etc/logrotate.d/ha-web-php}
-    # It removes old sessions from shared storage.
+    # It removes the files of old sessions, where PHP does not.
     - template: {src: "sessions.{item}.j2", dest: "/etc/systemd/system/ha-web-php-sessions.{item}"}
       each: [timer, service]
-      present: "{{ __php_config.store == 'shared' }}"
+      present: &cleans "{{ __php_config.folders != '' and __php_config.store != 'files' }}"
     - systemd_service: {name: ha-web-php-sessions.timer, state: started, enabled: true}
-      present: "{{ __php_config.store == 'shared' }}"
+      present: *cleans
+    # They hold without a restart.
+    - file: {path: "/etc/systemd/system/{item}.service.d", state: directory}
+      each: &bounded ["{{ __php_service_name }}", ha-web-task@, ha-web-worker@]
+    - template: {src: memory.conf.j2, dest: "/etc/systemd/system/{item}.service.d/ha-web-memory.conf"}
+      each: *bounded
+    - template: {src: restart.conf.j2, dest: "/etc/systemd/system/{{ __php_service_name }}.service.d/ha-web.conf"}
+    # ImageMagick takes memory beside memory_limit. Of its policies it reads this one before Debian's in /etc.
+    - file: {path: "{item}", state: directory}
+      each: &imagemagick [/usr/share/ImageMagick-6, /usr/share/ImageMagick-7]
+      when: "{{ __php_config.image_mib > 0 }}"
+    - template: {src: policy.xml.j2, dest: "{item}/policy.xml"}
+      each: *imagemagick
+      present: "{{ __php_config.image_mib > 0 }}"
+      read_by: "{{ __php_service_name }}"
     # A reload starts the program anew, so it also loads new extensions.
     - systemd_service: {name: "{{ __php_service_name }}", state: started, enabled: true}
       watch: "{{ __php_directory }}"
@@ -79,6 +94,10 @@ __php_steps:
     - systemd_service: {name: "php{item}-fpm", state: started, enabled: true}
       each: &former "{{ __php_former }}"
       present: false
+    - file: {path: "/etc/systemd/system/php{item}-fpm.service.d/ha-web.conf", state: absent}
+      each: *former
+    - file: {path: "/etc/systemd/system/php{item}-fpm.service.d/ha-web-memory.conf", state: absent}
+      each: *former
     - file: {path: "/etc/tmpfiles.d/php{item}-fpm.conf", state: absent}
       each: *former
     - file: {path: "/etc/php/{item}/cli/conf.d/90-ha-web.ini", state: absent}
@@ -91,13 +110,24 @@ __php_steps:
     - file: {path: "/etc/php/{item}/fpm/php-fpm.conf", state: absent}
       each: *former
       diff: false
-__php_role: {name: php, owns: [/var/log/ha-web-php-*.log*, /var/lib/php/ha-web-sessions, "{{ __php_temporary }}"]}
+__php_role:
+  name: php
+  owns:
+    - /var/log/ha-web-php-*.log*
+    - /var/lib/php/ha-web-sessions
+    - "{{ __php_temporary }}"
+    - "{{ __php_switch }}"
+    - /etc/ha-web-php-sessions/former-*
 
-__php_version: "{{ php_version | string or __php_of_host.stdout_lines[4:] | join }}"
+__php_version: "{{ php_version | string or __php_of_host.stdout_lines[5:] | join }}"
 # Other versions that have the role's configuration, and so its sockets.
 __php_former: "{{ __php_of_host.stdout_lines[2].split()[1:] | reject('eq', __php_version) }}"
 __php_former_running: "{{ __php_of_host.stdout_lines[3].split() | intersect(__php_former) }}"
 __php_hardware: "{{ __php_of_host.stdout_lines[:2] if __php_of_host is defined else [] }}"
+# Whether this host keeps sessions in files, or has yet to switch to the database.
+__php_sessions_in_files: "{{ __php_of_host.stdout_lines[4] == 'sessions in files' }}"
+# Until the time of this file, pools keep their sessions in files although they have the handler for the database.
+__php_switch: /etc/ha-web-php-sessions/since
 __php_command: /usr/bin/php{{ __php_version }}
 __php_daemon: /usr/sbin/php-fpm{{ __php_version }}
 __php_directory: /etc/php/{{ __php_version }}/fpm

@@ -23,6 +23,7 @@ _SOAKS = {
     "backups": ("backups", "-k", "not whole_site and not removal"),
     "whole_site": ("backups", "-k", "whole_site or removal"),
     **{name: (name,) for name in ("replicated", "growth", "last_release", "stored", "database_changes", "storage")},
+    "defaults": ("defaults",),
     "stored_site": ("stored_site",),
     "first_release": ("upgrade",),
 }

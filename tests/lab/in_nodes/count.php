@@ -12,7 +12,9 @@ if ($_GET['in'] === 'session') {
     error_clear_last();
     (session_write_close() && !error_get_last()) or exit('not written');
 } else {
-    $file = fopen('/srv/ha-web/shared/count-' . basename($_GET['name']), 'c+');
+    // An application can write only to its own share.
+    $share = is_dir(__DIR__ . '/wp-content/uploads') ? __DIR__ . '/wp-content/uploads' : '/srv/ha-web/shared';
+    $file = fopen("$share/count-" . basename($_GET['name']), 'c+');
     ($file && flock($file, LOCK_EX)) or exit('no lock');
     $count = (int) stream_get_contents($file) + 1;
     (rewind($file) && fwrite($file, (string) $count) && flock($file, LOCK_UN) && fclose($file)) or exit('not written');

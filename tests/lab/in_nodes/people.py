@@ -33,6 +33,7 @@ import time
 import urllib.parse
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from typing import Any
 
 SITE, USER, PASSWORD = "blog.example.test", "editor", "the lab's editor"
 ROOTS = "/root/pebble/roots.pem"
@@ -101,6 +102,11 @@ class Browser:
         path = urllib.parse.urlsplit(self._rest("media", content, kind)["source_url"]).path
         return f"{path} {hashlib.sha256(content).hexdigest()}"
 
+    def photo(self, content: bytes) -> list[str]:
+        """Return the sizes that WordPress has made of it."""
+        kind = {"Content-Type": "image/jpeg", "Content-Disposition": "attachment; filename=photo.jpg"}
+        return list(self._rest("media", content, kind)["media_details"]["sizes"])
+
     def download(self, upload: str) -> str:
         path, digest = upload.split()
         if hashlib.sha256(self.ask(path)).hexdigest() != digest:
@@ -110,7 +116,7 @@ class Browser:
     def count(self, query: str) -> str:
         return str(int(self.ask(f"/count.php?{query}")))
 
-    def _rest(self, what: str, content: bytes, headers: dict[str, str]) -> dict[str, str]:
+    def _rest(self, what: str, content: bytes, headers: dict[str, str]) -> dict[str, Any]:
         return dict(json.loads(self.ask(f"/?rest_route=/wp/v2/{what}", content, {"X-WP-Nonce": self.nonce, **headers})))
 
 
@@ -211,6 +217,15 @@ def large(address: str, size: str) -> None:
     print(upload)
 
 
+def photo(address: str, path: str) -> None:
+    editor, began = Browser(address, patience=3 * PATIENCE_S), time.monotonic()
+    editor.log_in()
+    with open(path, "rb") as file:
+        if "thumbnail" not in editor.photo(file.read()):
+            raise RefusedError("no thumbnail")
+    print(f"{time.monotonic() - began:.0f} s")
+
+
 def again(address: str, printed: str) -> None:
     editor, known = Browser(address), json.loads(printed)
     editor.cookies = known["cookies"]
@@ -220,5 +235,8 @@ def again(address: str, printed: str) -> None:
 
 
 if __name__ == "__main__":
-    commands: tuple[Callable[..., None], ...] = (install, first, use, count, queue, fill, login, uploads, large, again)
+    commands: tuple[Callable[..., None], ...] = (
+        *(install, first, use, count, queue, fill),
+        *(login, uploads, large, photo, again),
+    )
     {one.__name__: one for one in commands}[sys.argv[1]](*sys.argv[2:])

@@ -14,7 +14,7 @@ from ....module_utils._galera.layout import CLIENT_PORT, MEMBER_PORTS, SCHEDULER
 from ..._application.derived import database_doubts
 from ..._fields import Problems, ip, quote, with_port
 from ..._mariadb.accounts import ALL, Schema
-from ..._php.pools import store_of
+from ..._php.pools import leaves_store_open, store_of
 from ..declared.declaration import Declaration
 from ..declared.fields import names
 from ..declared.inventory import Reader, UnreadableError
@@ -87,8 +87,13 @@ def _own_databases(reader: Reader, declared: Declaration) -> Iterator[tuple[str,
     """Yield what needs one, and its name. The role php reports a php_sessions that is wrong."""
     if declared.database.wanted and declared.scheduled:
         yield "scheduled tasks", SCHEDULER_DATABASE
+    # Web servers that have nothing to do with the database may have no way to it.
+    clients = {host for user in declared.database.users for host in user.hosts}
+    usual = declared.database.wanted and (declared.applications or clients >= set(declared.web))
     with suppress(UnreadableError):
-        if any(store_of(reader.inventory.read(host, "php_sessions")) == "database" for host in declared.web):
+        stores = [reader.inventory.read(host, "php_sessions") for host in declared.web]
+        if any(usual if leaves_store_open(one) else store_of(one) == "database" for one in stores):
+            declared.sessions_declared = True
             yield "php_sessions", SESSIONS_DATABASE
 
 

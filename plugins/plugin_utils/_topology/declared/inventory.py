@@ -17,6 +17,7 @@ from typing import Any
 from ....module_utils._problems import Problem
 from ..._application import declaration as applications
 from ..._application.derived import sites as with_applications
+from ..._application.users import of_their_pools
 from ..._fields import PORTS, Entry, Problems, address_remedy, ip, quote, whole, with_port
 from ..._nginx.sites import acme_sites, tls_ports
 from ..._vault import undecryptable
@@ -119,7 +120,8 @@ class Reader:
             declared.priorities[name] = self._priority(name, place)
         vip = self._vip()
         declared.written_vip = with_port(vip or "")[0]
-        written = applications.read(self.found, self.shared(applications.VARIABLE))
+        of_pools = self._users_of_pools(declared.web[0]) if declared.web else []
+        written = applications.read(self.found, self.shared(applications.VARIABLE), of_pools)
         declared.applications = [one for one in written if one.name]
         declared.sites = self._sites(declared.web[0], declared) if declared.web else None
         declared.services = self._services(vip, declared)
@@ -331,6 +333,9 @@ class Reader:
             return self.inventory.read(host, variable)
         except UnreadableError as error:
             return error.written
+
+    def _users_of_pools(self, host: str) -> list[str]:
+        return of_their_pools(self.as_written(host, "apache_virtual_hosts"), self.as_written(host, "php_pools"))
 
     def _sites(self, host: str, declared: Declaration) -> Any:
         """Its nginx_sites, with those of the applications if one of these has TLS."""

@@ -10,11 +10,12 @@ from dataclasses import replace
 from itertools import product
 from typing import Any
 
-from ....module_utils._application.model import Application
+from ....module_utils._application.model import Application, is_below
 from ....module_utils._glusterfs.layout import BRICK_PORTS, MANAGEMENT_PORT, PENDING_PORT
 from ....module_utils._users import HTTPD_GID
 from ..._application import derived as applications
 from ..._fields import Problems, named
+from ..._php.pools import SHARED_SESSIONS
 from ..declared.declaration import Declaration
 from ..declared.inventory import Inventory, Reader, UnreadableError
 from ..derived.openings import Openings
@@ -39,6 +40,7 @@ def read(reader: Reader, declared: Declaration) -> None:
     declared.share_root = root
     declared.shares = list(read_shares(found, shares, root, declared.groups, reader.hosts))
     declared.shares = [_of_its_user(found, share, wanted, named(shares, share.name)) for share in declared.shares]
+    declared.shares = [_for_sessions(share, wanted, named(shares, share.name)) for share in declared.shares]
     declared.shares = [_for_uploads(share, wanted) for share in declared.shares]
     declared.clients += [client for share in declared.shares for client in share.clients]
     if hosts and any(inventory.has(host, "ha_web_applications") for host in declared.web):
@@ -60,10 +62,18 @@ def _of_its_user(
     one = next((one for one in wanted if one.uid and share.name in map(one.share, one.shared)), None)
     if not one or share.external:
         return share
-    for key in ("owner", "group"):
-        if key in given:
-            problems.add(share.item, f'it has {key}, and belongs to the user of "{one.name}".', f"Remove {key}.")
+    for key in (key for key in ("owner", "group", "squash") if key in given):
+        if key != "squash" or share.squash == "all":
+            remedy = f"Remove {key}, or give the application user: false."
+            problems.add(share.item, f'it has {key}, and belongs to the user of "{one.name}".', remedy)
     return replace(share, owner=str(one.uid), group=str(HTTPD_GID), mode=f"2{share.mode[1:]}")
+
+
+def _for_sessions(share: DeclaredShare, wanted: Sequence[Application], given: Mapping[str, Any]) -> DeclaredShare:
+    """The applications' users must get through to their folders of sessions, also in a share that is declared."""
+    needed = any(one.uid for one in wanted) and any(one.sessions for one in wanted)
+    is_open = is_below(SHARED_SESSIONS, share.mount) and "mode" not in given and not share.external
+    return replace(share, mode="0751") if needed and is_open else share
 
 
 def _for_uploads(share: DeclaredShare, wanted: Sequence[Application]) -> DeclaredShare:

@@ -4,10 +4,14 @@
 
 from __future__ import annotations
 
+from dataclasses import asdict
+
 import pytest
 from ansible_collections.lvs.ha_web.plugins.plugin_utils import _eaccelerator
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._php.role import configure
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
 from unit.support.role_variables import role
+from unit.support.topology_inventories import short
 
 SHOP = {"name": "shop", "source": "shop.zip"}
 
@@ -68,13 +72,16 @@ def test_secrets_are_noticed_and_kept_out_of_identities() -> None:
 @pytest.mark.parametrize(("share", "default", "warned"), [("nfs", "5s", []), ("glusterfs", None, ["api"])])
 def test_on_glusterfs_only_a_pool_that_asks_has_a_slow_log(share, default, warned) -> None:
     pools = [{"name": "www"}, {"name": "api", "slow_log_timeout": 9}]
-    topology = {"nodes": {"web1": {"mounts": [{"type": share}]}}}
+    topology = {"nodes": {"web1": {"mounts": [{"type": share, "path": "/srv/up"}]}}}
     php = configure(role("php", php_pools=pools, inventory_hostname="web1", ha_web_topology=topology))
     assert [pool["directives"].get("request_slowlog_timeout") for pool in php["pools"]] == [default, "9s"]
     assert php["slow_logs_on_glusterfs"] == warned
 
 
-ALL_IN_ONE = {"roles": ["mariadb", "glusterfs", "monitor", "exporter"], "mounts": [{"type": "glusterfs"}] * 2}
+ALL_IN_ONE = {
+    "roles": ["mariadb", "glusterfs", "monitor", "exporter"],
+    "mounts": [{"type": "glusterfs", "path": "/srv/up"}] * 2,
+}
 
 
 @pytest.mark.parametrize(
@@ -82,7 +89,7 @@ ALL_IN_ONE = {"roles": ["mariadb", "glusterfs", "monitor", "exporter"], "mounts"
     [
         ("1 1970", ALL_IN_ONE, 0, [8], 128),
         ("2 3900", ALL_IN_ONE, 0, [16], 128),
-        ("2 3900", ALL_IN_ONE, 3, [6] * 4, 384),
+        ("2 3900", ALL_IN_ONE, 3, [8] * 4, 384),
         ("16 32000", ALL_IN_ONE, 0, [30], 128),
         ("16 32000", {}, 0, [64], 128),
         ("96 256000", {}, 0, [150], 128),
@@ -115,8 +122,8 @@ def test_interned_strings_grow_only_with_our_size(variables, strings) -> None:
     [
         ({}, {}, True),
         ({"opcache_api": False}, {}, False),
-        ({"user": True}, {}, False),
-        ({"user": True, "opcache_api": True}, {}, True),
+        ({}, {"apache_virtual_hosts": [{"name": "other"}]}, False),
+        ({"opcache_api": True}, {"apache_virtual_hosts": [{"name": "other"}]}, True),
         ({}, {"eaccelerator_settings": {"allowed_admin_path": "/srv/admin"}}, False),
     ],
 )
@@ -124,6 +131,57 @@ def test_who_may_call_the_functions_of_opcache(keys, variables, allowed) -> None
     php = configure(role("php", ha_web_applications=[{**SHOP, **keys}], php_sessions={}, **variables))
     [settings] = php["releases"].values()
     assert ("opcache.restrict_api" in settings) is allowed
+
+
+def several(*keys):
+    return [{"name": f"a{n}", "source": "x", "server_names": f"{n}.test", **one} for n, one in enumerate(keys)]
+
+
+@pytest.mark.parametrize(
+    ("keys", "pools", "closed"),
+    [
+        ([{}], [], []),
+        ([{}, {}], [], ["app-a0", "app-a1"]),
+        ([{"extensions": "apcu"}, {}], [], ["app-a1"]),
+        ([{"extensions": "apcu"}] * 2, [], ["app-a0", "app-a1"]),
+        ([{}, {}], [{"name": "app-a0", "php_admin_value": {"apc.enabled": True}}], ["app-a1"]),
+        ([{"user": "both"}] * 2, [], []),
+    ],
+)
+def test_apcu_is_open_to_one_user_of_applications(keys, pools, closed) -> None:
+    php = configure(role("php", ha_web_applications=several(*keys), php_pools=[{"name": "www"}, *pools]))
+    assert [one["name"] for one in php["pools"] if "apcu_fetch" in str(one["directives"])] == closed
+
+
+@pytest.mark.parametrize(
+    ("database", "storage", "keys", "sessions", "found"),
+    [
+        (False, False, {}, {}, ("files", "files")),
+        (False, True, {}, {}, ("shared", "shared")),
+        (False, True, {"kind": "wordpress"}, {"lifetime": 600}, ("shared", "shared")),
+        (True, True, {}, {}, ("database", "shared")),
+        (True, True, {"sessions": False}, {"lifetime": 600}, ("database", "files")),
+        (True, True, {}, {"path": "/var/lib/own"}, ("files", "files")),
+    ],
+)
+def test_sessions_are_where_every_host_finds_them(database, storage, keys, sessions, found) -> None:
+    variables = {"ha_web_applications": several(keys, keys), "php_sessions": sessions}
+    groups = {"storage": {"store1": "192.0.2.31"}} if storage else {}
+    if database:
+        groups |= {"groups": {"database": ["web1"]}, "ha_web_database_vip": "192.0.2.110"}
+    php = configure(role("php", ha_web_topology=asdict(build(short(**groups, **variables))), **variables))
+    assert (php["errors"], php["store"], php["folders"]) == ("", *found)
+    assert len({one["session_path"] for one in php["pools"]}) == 3
+    assert len({one["key"] for one in php["session_scripts"]}) == 3 * (found[0] == "database")
+
+
+def test_the_usual_pool_takes_no_workers_from_the_applications() -> None:
+    with_own, without = (
+        configure(role("php", ha_web_applications=several({"user": user})), hardware=["2", "1024"])
+        for user in (True, False)
+    )
+    assert with_own["pools"][1]["max_children"] == without["pools"][0]["max_children"] > 4
+    assert with_own["pools"][0]["directives"]["pm.start_servers"] == "1"
 
 
 def test_declared_workers_stay_and_count() -> None:

@@ -12,6 +12,7 @@ from ansible_collections.lvs.ha_web.plugins.plugin_utils._application import dec
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._fields import Problems
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._php.role import php_pools
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._topology.build import build
+from unit.support.role_variables import role
 from unit.support.topology_inventories import report_of, short
 
 
@@ -28,6 +29,23 @@ def test_the_number_depends_on_the_name_alone() -> None:
     assert found == [{"app-shop": 62149, "app-blog": 62116}] * 2
 
 
+@pytest.mark.parametrize(
+    ("host", "pools", "own"),
+    [
+        ({}, [{"name": "www"}], True),
+        ({}, [{"name": "www", "user": "deploy"}], True),
+        ({"php_pool": "big"}, [{"name": "big", "max_children": 32}], True),
+        ({"php_pool": "big"}, [{"name": "big", "user": "lara"}], False),
+        ({"php_socket": "/run/other.sock"}, [], False),
+    ],
+)
+def test_it_has_its_own_user_unless_the_inventory_gives_it_one(host, pools, own) -> None:
+    variables = {"apache_virtual_hosts": [{"name": "shop", **host}], "php_pools": pools}
+    variables["ha_web_applications"] = [{"name": "shop", "source": "x"}]
+    assert [one.user for one in role("php", **variables).applications] == ["app-shop" if own else ""]
+    assert build(short(**variables)).applications["shop"].user_of_pool is not own
+
+
 def test_names_that_fit_no_account_stay_apart() -> None:
     found, errors = read(*({"name": name, "user": True} for name in ("a.b", "a-b", "A-b", "x" * 40, "x" * 41)))
     assert not errors
@@ -41,7 +59,7 @@ def test_names_that_fit_no_account_stay_apart() -> None:
         ([{"user": "root"}], "would not be its own"),
         ([{"user": "Shop Ltd"}], "neither true nor a name"),
         ([{"user": {"name": "shop"}}], "neither true nor a name"),
-        ([{"uid": 2001}], "uid without user"),
+        ([{"uid": 2001, "user": False}], "uid without a user"),
         ([{"user": True, "uid": 33}], "uid"),
         ([{"user": "a", "uid": 2001}, {"user": "b", "uid": 2001}], "uid: 2002"),
         ([{"user": "a", "uid": 2001}, {"user": "a"}], "another uid"),
@@ -51,8 +69,8 @@ def test_refused(keys: list[dict[str, Any]], words: str) -> None:
     assert words in read(*keys)[1]
 
 
-def test_the_pool_keeps_the_settings_and_the_sessions_in_redis() -> None:
-    applications = read({"user": "shop", "uid": 2001}, {"user": "shop", "uid": 2001}, {})[0]
+def test_the_pool_keeps_the_settings_and_has_its_own_sessions_in_redis() -> None:
+    applications = read({"user": "shop", "uid": 2001}, {"user": "shop", "uid": 2001}, {"user": False})[0]
     declared = [
         {"name": "www", "max_requests": 7, "socket": "/run/x", "env": {"A": "b"}},
         {"name": "shop", "pm": "static"},
@@ -61,7 +79,7 @@ def test_the_pool_keeps_the_settings_and_the_sessions_in_redis() -> None:
     usual, own = (one["directives"] for one in php_pools(values))
     assert [own[key] for key in ("user", "pm", "pm.max_requests", "env[A]")] == ["shop", "static", "7", '"b"']
     assert own["listen"] == "/run/php/ha-web-shop.sock"
-    assert own["php_value[session.save_path]"] == usual["php_value[session.save_path]"]
+    assert own["php_value[session.save_path]"] != usual["php_value[session.save_path]"]
     assert [one.get("php_pool") for one in derived.virtual_hosts([], applications)] == ["shop", "shop", None]
 
 
@@ -78,4 +96,4 @@ def test_storage_knows_the_user_by_its_number() -> None:
         "shared": ("www-data", "www-data", "0751"),
         "shop-up": ("2001", "60999", "2750"),
     }
-    assert "Remove owner." in report_of(short(**variables, ha_web_shares=[{"name": "shop-up", "owner": "ed"}]))
+    assert "Remove owner," in report_of(short(**variables, ha_web_shares=[{"name": "shop-up", "owner": "ed"}]))

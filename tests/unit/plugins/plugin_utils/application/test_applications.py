@@ -102,7 +102,7 @@ def test_who_has_no_names_takes_the_place_of_the_default() -> None:
 
 def test_variables_of_roles_go_on() -> None:
     hosts = [{"name": "blog", "php_pool": "own", "raw": ["LogLevel info"]}]
-    (host,) = with_applications(hosts, "virtual_hosts", [BLOG])
+    (host,) = with_applications(hosts, "virtual_hosts", [{**BLOG, "user": False}])
     assert (host["php_pool"], host["document_root"]) == ("own", "/srv/applications/blog/current")
     assert host["raw"][-1] == "LogLevel info" != host["raw"][0]
     shares = [{"name": "blog-wp-content-uploads", "mount": "/srv/up"}]
@@ -119,20 +119,22 @@ def test_shares_and_sessions() -> None:
     blog, shop = (declaration.read(Problems(), [one]) for one in (BLOG, SHOP))
     uploads = {"name": "blog-wp-content-uploads"}
     assert derived.shares(Problems(), [], None, True) is None
-    assert derived.shares(Problems(), blog, None, True) == [{"name": "shared"}, uploads]
-    assert derived.shares(Problems(), blog, [{**uploads, "mode": "0755"}], True) == [{**uploads, "mode": "0755"}]
-    assert derived.shares(Problems(), shop, [], True) == [{"name": "shared"}]
-    assert with_applications(["/srv/ha-web/shared"], "session_store", [SHOP]) == "shared"
-    assert with_applications(["/srv/ha-web/shared"], "session_store", [BLOG]) == "files"
-    assert with_applications([], "session_store", [SHOP]) == "files"
+    assert derived.shares(Problems(), blog, None, True) == [{"name": "shared", "mode": "0751"}, uploads]
+    assert derived.shares(Problems(), blog, [{**uploads, "mode": "0755"}], True)[1:] == [{**uploads, "mode": "0755"}]
+    assert derived.shares(Problems(), shop, [], True) == [{"name": "shared", "mode": "0751"}]
 
 
 @pytest.mark.parametrize(
     ("more", "mode"),
-    [({}, "0751"), ({"php_sessions": {"store": "files"}}, "0750"), ({"php_pools": [{"name": "www"}]}, "0750")],
+    [
+        ({}, "0751"),
+        ({"php_sessions": {"store": "files"}}, "0750"),
+        ({"php_pools": [{"name": "www"}]}, "0750"),
+        ({"ha_web_applications": [SHOP], "ha_web_shares": [{"name": "shared", "server": "store1"}]}, "0751"),
+    ],
 )
 def test_pool_of_another_user_can_enter_the_share_of_sessions(more: dict[str, Any], mode: str) -> None:
-    variables = {"ha_web_applications": [SHOP], "php_pools": [{"name": "www", "user": "ed"}], **more}
+    variables = {"ha_web_applications": [{**SHOP, "user": False}], "php_pools": [{"name": "www", "user": "ed"}], **more}
     assert [
         one.mode for one in build(short(storage={"store1": "192.0.2.31"}, **variables)).nodes["store1"].exports
     ] == [mode]

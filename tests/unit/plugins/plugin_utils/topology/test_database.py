@@ -286,8 +286,10 @@ def test_applications_get_a_database_and_a_user() -> None:
     found = build(
         members(ha_web_applications=declared, ha_web_databases=[{"name": "both", "collation": "UTF8MB4_BIN"}])
     )
-    assert [(x.name, x.collation) for x in found.database.databases] == [("both", "utf8mb4_bin"), ("my_shop", "")]
-    assert [(x.name, x.databases) for x in found.database.users] == [("my_shop", ["my_shop"]), ("both", ["both"])]
+    assert [(x.name, x.collation) for x in found.database.databases[:-1]] == [("both", "utf8mb4_bin"), ("my_shop", "")]
+    assert [(x.name, x.databases) for x in found.database.users] == [
+        (x, [x]) for x in ("my_shop", "both", "ha_web_sessions")
+    ]
 
 
 @pytest.mark.parametrize(

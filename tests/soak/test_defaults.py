@@ -1,0 +1,155 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""A serving 0.6.0 with two applications gets safe defaults by one run; then ordinary accidents happen to it."""
+
+from __future__ import annotations
+
+import re
+import shlex
+
+import pytest
+from lab.faults.hosts import wait_until_whole
+from lab.measure import people, status
+from lab.measure.database import Database
+from lab.measure.people import UPLOADS, Habits, People
+from lab.measure.storage import Storage
+from lab.report import wait_for
+from lab.settings import IN_NODES
+from lab.visited_site import MOUNT, VisitedSite
+
+BLOG, SHOP = "blog.example.test", "shop.example.test"
+HABITS = Habits(BLOG, "private", {"download": 4, "session": 2, "post": 60, "upload": 60})
+SUBSCRIBERS = """CREATE TABLE blog.wp_subscribers (id INT AUTO_INCREMENT PRIMARY KEY, email TEXT) ENGINE=MyISAM;
+    INSERT INTO blog.wp_subscribers (email) VALUES ('first@example.test'), ('second@example.test')"""
+# As a plugin's converter: it takes memory beside memory_limit.
+GREEDY = "<?php exec('tail /dev/zero', $lines, $code); http_response_code($code ? 500 : 200);"
+HOARD = "<?php ini_set('memory_limit', '-1'); for (;;) { $all[] = str_repeat('x', 1 << 24); }"
+CACHE = "<?php echo function_exists('apcu_store') ? 'open' : 'closed';"
+PHOTO = """php -d memory_limit=1G -r '$photo = imagecreatetruecolor(8000, 6000);
+    imagefilledellipse($photo, 4000, 3000, 5000, 4000, 0x3366cc); imagejpeg($photo, "/root/photo.jpg");'"""
+KILLED = "cat /sys/fs/cgroup/system.slice/{}.service/memory.events"
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory):
+    made, shop = VisitedSite("defaults"), tmp_path_factory.mktemp("shop")
+    del made.groups["outside"]["hosts"]["plain"], made.blog["sessions"]
+    made.variables["ha_web_firewall"] = False
+    pages = {"index": "shop", "count": (IN_NODES / "count.php").read_text(), "greedy": GREEDY, "hoard": HOARD}
+    for name, text in pages.items():
+        (shop / f"{name}.php").write_text(text)
+    made.blog["files"]["cache.php"] = CACHE
+    made.variables["ha_web_applications"].append(
+        {"name": "shop", "source": str(shop), "server_names": [SHOP], "extensions": ["apcu"]}
+    )
+    with made.nodes():
+        made.deploy("0.6.0")
+        wait_until_whole(made.cluster)
+        yield made
+
+
+def ask(cluster, name, path, host="", options=""):
+    """Return the status and the page."""
+    url = f"http://{cluster.address(host) if host else cluster.vip}{path}"
+    said = cluster.run(cluster.client, f"curl -s -m 100 -H 'Host: {name}' -w '%{{http_code}}' {options} '{url}'; true")
+    return int(said[-3:]), said[:-3]
+
+
+def count(cluster, name, session, host=""):
+    return ask(cluster, name, "/count.php?in=session", host, f"--cookie PHPSESSID={session}")[1]
+
+
+def new_session(cluster, name):
+    return re.search(r"PHPSESSID=(\w+)", ask(cluster, name, "/count.php?in=session", options="--include")[1])[1]
+
+
+def subscribers(cluster):
+    database, read = Database(cluster), "SET wsrep_sync_wait = 1; SELECT COUNT(*) FROM blog.wp_subscribers"
+    return sorted(int(database.sql(member, read)[0][0]) for member in database.members)
+
+
+def succeeds(cluster, user, command):
+    return (
+        cluster.run("host1", f"cd /; runuser -u {user} -- sh -c {shlex.quote(command)} >/dev/null 2>&1; echo $?")
+        == "0\n"
+    )
+
+
+@pytest.mark.step
+def test_upgrade_fails_no_request_and_loses_nothing(site):
+    cluster, database, storage = site.cluster, Database(site.cluster), Storage(site.cluster)
+    database.sql(database.holders()[0], SUBSCRIBERS)
+    session = new_session(cluster, SHOP)
+    assert (subscribers(cluster), count(cluster, BLOG, new_session(cluster, SHOP))) == ([0, 0, 2], "2")
+    with People(cluster, people.first_upload(cluster, BLOG), HABITS) as users:
+        site.run()
+    print(f"{len(users.requests)} requests, the longest {max(one.end - one.at for one in users.requests):.1f} s")
+    storage.wait_until_whole()
+    assert users.failed() + users.losses({host: storage.digests(host, UPLOADS) for host in storage.hosts}, ()) == []
+    assert subscribers(cluster) == [2, 2, 2]
+    assert [count(cluster, SHOP, session, host) for host in cluster.web] == ["2", "3", "4"]
+    status.wait_until(cluster, "host1", "no fault", lambda seen: not seen["faults"])
+    assert "No finding." in site.run("audit")
+
+
+def test_sessions_are_on_every_host_and_of_one_application(site):
+    cluster = site.cluster
+    for own, other in ((BLOG, SHOP), (SHOP, BLOG)):
+        session = new_session(cluster, own)
+        assert [count(cluster, own, session, host) for host in cluster.web] == ["2", "3", "4"]
+        assert count(cluster, other, session) == "1"
+    assert ask(cluster, BLOG, "/cache.php") == (200, "closed")
+
+
+def test_nothing_on_a_host_shows_an_application_to_another(site):
+    cluster = site.cluster
+    own, other = map(cluster.address, ("host1", "host2"))
+    metrics = [f"{own}:9100/metrics", f"{other}:9100/metrics", f"{own}:9117/metrics", f"{own}:9145/output"]
+    commands = [
+        *(f"ls {path}" for path in ("/srv/applications/blog/current/", MOUNT, "/srv/ha-web/shared/sessions/app-blog")),
+        *(f"cat {path}" for path in ("/run/ha-web-scheduler/output", "/var/log/nginx/access.log")),
+        *(f"curl -fsm 20 {url}" for url in (*metrics, "127.0.0.1:9090/-/ready")),
+    ]
+    assert [one for one in commands if not succeeds(cluster, "root", one)] == []
+    # Apache is www-data, and reads these by a group that no other process of that user has.
+    assert [
+        (user, one) for user in ("app-shop", "www-data", "nobody") for one in commands if succeeds(cluster, user, one)
+    ] == []
+    assert cluster.run(cluster.client, f"curl -fsm 3 {metrics[0]}; true") == ""
+
+
+def test_a_share_with_the_wrong_owner_is_a_finding_and_is_repaired(site):
+    cluster, paid = site.cluster, f"{MOUNT}/paid/book.pdf"
+    cluster.run("host1", f"mkdir {MOUNT}/paid && echo paid >{paid} && chown -R www-data: {MOUNT}")
+    assert "belongs to another user than that of blog" in site.refused("audit")
+    site.run()
+    assert [succeeds(cluster, user, f"cat {paid}") for user in ("app-blog", "www-data")] == [True, False]
+    assert ask(cluster, BLOG, "/wp-content/uploads/paid/book.pdf") == (200, "paid\n")
+
+
+@pytest.mark.parametrize("page", ["greedy", "hoard"])
+def test_a_request_that_runs_out_of_memory_fails_alone(site, page):
+    cluster = site.cluster
+    for host in cluster.web:
+        assert ask(cluster, SHOP, f"/{page}.php", host)[0] >= 500
+        assert ask(cluster, SHOP, "/", host) == (200, "shop")
+        assert "oom_kill 0" not in cluster.run(host, KILLED.format("php*-fpm"))
+        assert "oom_kill 0" in cluster.run(host, KILLED.format("mariadb"))
+
+
+@pytest.mark.parametrize("host", ["host1", "host2"], ids=["debian_12", "debian_13"])
+def test_a_photo_of_48_megapixels_gets_its_thumbnail(site, host):
+    cluster = site.cluster
+    cluster.run(cluster.client, PHOTO)
+    before = cluster.run(host, f"{KILLED.format('php*-fpm')} | grep 'oom_kill '")
+    print(cluster.python(cluster.client, people.PROGRAM, "photo", cluster.address(host), "/root/photo.jpg"))
+    assert cluster.run(host, f"{KILLED.format('php*-fpm')} | grep 'oom_kill '") == before
+    status.wait_until(cluster, "host1", "no fault", lambda seen: not seen["faults"])
+
+
+@pytest.mark.parametrize("unit", ["php*-fpm", "apache2", "nginx"])
+def test_daemons_that_are_killed_on_all_hosts_come_back(site, unit):
+    cluster = site.cluster
+    for host in cluster.web:
+        cluster.run(host, f"systemctl kill --signal=KILL '{unit}.service'")
+    wait_for("the pages", lambda: all(ask(cluster, SHOP, "/", host) == (200, "shop") for host in cluster.web), 60)
