@@ -31,8 +31,8 @@ DECLARED: dict[str, Any] = {
             **more,
         }
         for name, more in {
-            "shop": {"database": True, "log_out": "true"},
-            "api": {"database": "shop"},
+            "shop": {"database": True, "log_out": "true", "user": False},
+            "api": {"database": "shop", "user": False},
             "wiki": {"database": True, "user": "wiki", "uid": 2001},
         }.items()
     ],
