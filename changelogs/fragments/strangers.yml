@@ -10,7 +10,7 @@ breaking_changes:
     The share of an application with its own user cannot have ``owner``, ``group`` or ``squash: all``, and one on a server that
     is not ours must be given to that user. ``site`` stops before any change, and names the remedy.
   - >-
-    PHP's sessions are in the database wherever the cluster has one, and ``site`` takes the open ones along. A pool with
+    With applications, PHP's sessions are in the database wherever the cluster has one, and ``site`` takes the open ones along. A pool with
     ``chroot``, ``session.auto_start`` or an ``open_basedir`` among its settings is refused there; keep its sessions in files
     with ``php_sessions: {store: shared}`` or ``{store: files}``.
   - >-

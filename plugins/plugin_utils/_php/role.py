@@ -164,8 +164,8 @@ def _sessions(role: Role, given: Any) -> dict[str, Any]:
         return "shared" if any(is_below(str(path), mount) for mount in mounts) else "files"
 
     usual = place(SHARED_SESSIONS) if any(one.sessions for one in role.applications) else "files"
-    is_open, databases = leaves_store_open(given), role.topology.get("database", {}).get("databases", ())
-    if is_open:
+    databases = role.topology.get("database", {}).get("databases", ())
+    if leaves_store_open(given):
         given = {
             "store": "database" if any(x["name"] == SESSIONS_DATABASE for x in databases) else usual,
             **(given or {}),
@@ -173,10 +173,9 @@ def _sessions(role: Role, given: Any) -> dict[str, Any]:
     if (store := store_of(given)) != "database":
         return {"sessions": given, "session_folders": store if store in ("files", "shared") else ""}
     # Without applications nothing has prepared a share for the pools' users, so its files are only taken over.
-    kept = is_open or role.applications
-    former = usual if kept else place(SHARED_SESSIONS)
+    former = usual if role.applications else place(SHARED_SESSIONS)
     given = {"path": SHARED_SESSIONS if former == "shared" else LOCAL_SESSIONS, **given}
-    return {"sessions": given, "session_folders": place(given["path"]) if kept else ""}
+    return {"sessions": given, "session_folders": place(given["path"]) if role.applications else ""}
 
 
 def _with_workers(role: Role, pools: list[Any], cores: int, fitting: int) -> list[Any]:

@@ -46,8 +46,8 @@ argument_specs:
         description:
           - Where sessions are stored. C(store) is V(files), on the local disk, V(shared), V(database), V(memcached) or
             V(redis).
-          - By default the store is V(database) where the cluster has one, and applications or web servers that use it.
-            Otherwise it is V(shared) if there are applications and storage, and else V(files).
+          - With applications the default is V(database) where the cluster has one, and else V(shared) where it has
+            storage. Otherwise it is V(files).
           - The role's README shows the keys of each store and what it costs.
         type: dict
         default: {}

@@ -87,9 +87,7 @@ def _own_databases(reader: Reader, declared: Declaration) -> Iterator[tuple[str,
     """Yield what needs one, and its name. The role php reports a php_sessions that is wrong."""
     if declared.database.wanted and declared.scheduled:
         yield "scheduled tasks", SCHEDULER_DATABASE
-    # Web servers that have nothing to do with the database may have no way to it.
-    clients = {host for user in declared.database.users for host in user.hosts}
-    usual = declared.database.wanted and (declared.applications or clients >= set(declared.web))
+    usual = declared.database.wanted and declared.applications
     with suppress(UnreadableError):
         stores = [reader.inventory.read(host, "php_sessions") for host in declared.web]
         if any(usual if leaves_store_open(one) else store_of(one) == "database" for one in stores):

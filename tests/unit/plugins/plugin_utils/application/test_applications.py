@@ -120,7 +120,7 @@ def test_shares_and_sessions() -> None:
     uploads = {"name": "blog-wp-content-uploads"}
     assert derived.shares(Problems(), [], None, True) is None
     assert derived.shares(Problems(), blog, None, True) == [{"name": "shared", "mode": "0751"}, uploads]
-    assert derived.shares(Problems(), blog, [{**uploads, "mode": "0755"}], True)[1:] == [{**uploads, "mode": "0755"}]
+    assert derived.shares(Problems(), blog, [{**uploads, "mode": "0755"}], True)[:1] == [{**uploads, "mode": "0755"}]
     assert derived.shares(Problems(), shop, [], True) == [{"name": "shared", "mode": "0751"}]
 
 
