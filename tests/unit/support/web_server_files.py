@@ -32,6 +32,9 @@ def _templar(role: str, variables: dict[str, Any]) -> Templar:
 
 
 def files(variables: dict[str, Any]) -> dict[str, str]:
+    # The container of the integration tests has accounts only for the users that an example names.
+    applications = [{"user": False, **one} for one in variables.get("ha_web_applications", ())]
+    variables = {**variables, **({"ha_web_applications": applications} if applications else {})}
     variables = {**variables, "inventory_hostname": "web1", "hostvars": {"web1": variables}, "nginx_served_by": False}
     apache, nginx = _templar("apache", variables), _templar("nginx", variables)
     lookup = "lookup('lvs.ha_web.role', 'nginx', http2_by_listen=true, apache_has_tls=true, apache_has_queue=true)"
