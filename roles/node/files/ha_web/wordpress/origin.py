@@ -38,7 +38,7 @@ class _OnlyHttps(urllib.request.BaseHandler):
 
 
 class _Redirects(urllib.request.HTTPRedirectHandler):
-    def redirect_request(self, req: urllib.request.Request, fp: IO[bytes], *more: Any) -> Any:  # type: ignore[override]
+    def redirect_request(self, req: urllib.request.Request, fp: IO[bytes], *more: Any) -> Any:
         # Else the body of the redirect would be read, however long it is.
         fp.close()
         return super().redirect_request(req, fp, *more)
