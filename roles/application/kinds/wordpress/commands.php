@@ -74,6 +74,8 @@ function upgrade(): void
 // What WordPress has last heard of its plugins and themes. It is shown, and nothing is installed by it.
 function list_updates(): void
 {
+    // Else it would look for transients in its cache alone.
+    wp_installing(false);
     $installed = [
         'plugin' => array_map(fn ($one) => $one['Version'], get_plugins()),
         'theme' => array_map(fn ($one) => $one->get('Version'), wp_get_themes()),
