@@ -4,7 +4,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from .cluster import Cluster
+from .report import wait_for
 
 _SETUP = """
 set -e
@@ -31,3 +34,12 @@ def start(cluster: Cluster, *, append_only: bool = False) -> dict[str, str]:
         "ssh_key": cluster.run(cluster.client, f"cat /home/vault/.ssh/{'appends' if append_only else 'key'}"),
         "ssh_host_key": cluster.run(cluster.client, "cat /etc/ssh/ssh_host_ed25519_key.pub"),
     }
+
+
+def wait_for_first_backup(cluster: Cluster, hosts: Sequence[str]) -> None:
+    """A run of site starts it."""
+    wait_for("the first backup", lambda: "(this cluster)" in cluster.run(hosts[0], "ha-web-backup list"), 300, every=5)
+    running = (
+        "systemctl list-units --no-legend --state=active,activating 'ha-web-task@backup*' 'ha-web-backup*.service'"
+    )
+    wait_for("its task to end", lambda: not any(cluster.run(host, running) for host in hosts), 300, every=5)

@@ -109,8 +109,7 @@ def test_deployment_creates_the_repository(site: Site) -> None:
     assert site.variables["ha_web_backup"]["password"] not in said
     site.editor = site.cluster.python("client", people.PROGRAM, "fill", site.cluster.vip, POSTS).strip()
     site.sql(EXTRAS)
-    state = site.monitor.wait_until("backups", lambda seen: seen["backups"], 120)
-    assert (state["backup"]["state"], state["proof"]["state"]) == ("none", "none")
+    site.monitor.wait_until("the first backup", lambda seen: (seen["backups"] or {}).get("kept"), 300)
 
 
 def test_timers_back_up_and_prove_while_a_host_is_off(site: Site) -> None:
@@ -233,6 +232,7 @@ def test_another_repository_with_fewer_parts_and_the_way_back(site: Site) -> Non
     before = site.cluster.run("client", listing)
     fewer = {"databases": ["aside"], "shares": ["blog-wp-content-uploads"], "exclude": ["large"], "keep": {"last": 1}}
     site.run("site", "--tags=backup", ha_web_backup={**declared, **fewer, "repository": f"{declared['repository']}2"})
+    backup_server.wait_for_first_backup(site.cluster, HOSTS)
     for host in HOSTS[:2]:
         site.cluster.run(host, "ha-web-backup backup")
     [_site, only] = site.cluster.run("host3", "ha-web-backup list").splitlines()

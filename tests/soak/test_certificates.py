@@ -203,6 +203,7 @@ def test_servers_without_a_database_make_one_backup_that_brings_the_certificates
     del site.variables["acme_interval"]
     site.variables["ha_web_backup"] = backup_server.start(cluster)
     site.run("site", "--tags=backup")
+    backup_server.wait_for_first_backup(cluster, servers)
     # As the scheduler starts them.
     with ThreadPoolExecutor() as pool:
         first, second = pool.map(lambda host: cluster.run(host, "HA_WEB_PLANNED=60 ha-web-backup backup"), THREE[:2])

@@ -208,6 +208,7 @@ def test_port_changes_and_backups_are_added_under_visitors(site):
     assert crowd.failed() == []
     assert cluster.run("host2", "wg show hawebwg endpoints").count(":51999") == 2
     log_in_anew(site, cluster)
+    backup_server.wait_for_first_backup(cluster, cluster.web)
     site.run("backups", backup_now=True, prove_now=True)
     status.wait_until(cluster, "host2", "a proved backup", lambda seen: seen["backups"]["proof"])
 

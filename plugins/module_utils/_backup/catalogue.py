@@ -229,9 +229,12 @@ class Catalogue:
         backups = [one for one in self.backups if one.site == site]
         complete = [one for one in backups if one.kind == COMPLETE and one.time <= self._latest]
         staying = [one for one in complete if one.id in kept] + complete[-1:] + [*_last_filled(complete).values()]
-        staying += [one for one in backups if one.kind != COMPLETE and now - one.time < OTHERS_KEPT_DAYS * _DAY_S]
-        # It has the newest data, however old it is.
-        staying += [one for last in complete[-1:] for one in self.later(last)]
+        for one in (one for one in self._restorable if one.site == site and one.kind != COMPLETE):
+            # Until a complete one follows, it has the newest data: also for a site that is restored after weeks.
+            since = (
+                one.time if one.kind == BEFORE_RESTORE else next((x.time for x in complete if x.time > one.time), now)
+            )
+            staying += [one] if now - since < OTHERS_KEPT_DAYS * _DAY_S else []
         ids = {one.id for backup in staying for one in (backup, *backup.parts.values())}
         ids |= {one.id for one in (*self.of(site, PROOF)[-1:], self.damage(site)) if one}
         # Another server may be at work on the rest of such a one.

@@ -51,29 +51,26 @@ def of_database(restic: Restic, dump: Snapshot, target: str) -> str:
     return f"  the database {target}, in place of its {count(tables, 'table')}. That {dropped}."
 
 
-def of_folder(restic: Restic, snapshot: str, path: str, target: str) -> str:
+def of_folder(restic: Restic, snapshot: Snapshot, path: str, target: str) -> str:
     """Of one that is overwritten."""
     newer = list(_newer_files(restic, snapshot, path, target))
     dropped = f" That DROPS later changes to {count(len(newer), 'file')}: {_some(newer)}." if newer else ""
     return f"  the files that {target} lacks, and those that differ.{dropped} Files that the backup lacks stay."
 
 
-def _newer_files(restic: Restic, snapshot: str, path: str, target: str) -> Iterator[str]:
+def _newer_files(restic: Restic, snapshot: Snapshot, path: str, target: str) -> Iterator[str]:
     mount = next((one for one in restic.settings.shares.values() if is_below(target, one)), "")
-    with restic.stream("ls", "--json", "--recursive", snapshot, path) as lines, ExitStack() as stack:
+    with restic.stream("ls", "--json", "--recursive", snapshot.id, path) as lines, ExitStack() as stack:
         if mount and (user := shares.user_of(mount)):
             stack.enter_context(acting_as(user))
         for node in (one for one in map(json.loads, lines) if one.get("type") == "file"):
             below = node["path"][len(path) :] or f"/{node['name']}" * os.path.isdir(target)
             with suppress(OSError):
                 there = os.lstat(target + below)
-                if stat.S_ISREG(there.st_mode) and _differs(there, node):
+                if stat.S_ISREG(there.st_mode) and (
+                    there.st_size != node.get("size", 0) or there.st_mtime >= snapshot.time
+                ):
                     yield ascii(below[1:] or node["name"])[1:-1]
-
-
-def _differs(there: os.stat_result, node: dict[str, object]) -> bool:
-    changed = time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime(there.st_mtime))
-    return there.st_size != node.get("size", 0) or changed != str(node["mtime"])[:19]
 
 
 def _age(backup: Backup) -> str:

@@ -100,7 +100,7 @@ def _words(restic: Restic, backup: Backup, made: Plan) -> Iterator[str]:
         yield outlook.of_database(restic, snapshots[one.snapshot], one.target)
     for one in made.folders:
         if one.overwrite:
-            yield outlook.of_folder(restic, one.snapshot, one.path, one.target)
+            yield outlook.of_folder(restic, snapshots[one.snapshot], one.path, one.target)
         else:
             yield f"  the files that {one.target} lacks"
     for name, release in made.releases.items():

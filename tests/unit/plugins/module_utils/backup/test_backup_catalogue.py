@@ -165,9 +165,11 @@ def test_newest_stays_whatever_restic_says():
 
 def test_partial_one_with_the_newest_data_stays():
     assert staying(catalogue(backup(1, kind="partial"), backup(2), backup(3, kind="partial")), [2], 100) == [2, 3]
+    assert staying(catalogue(backup(1), backup(2, kind="partial"), backup(99)), [99], 100) == [2, 99]
 
 
 def test_others_stay_for_a_while():
-    begun, proofs = [backup(18)[:1], backup(20)[:1]], [[snapshot(day, "old", "kind=proof")] for day in (2, 3)]
-    found = catalogue(backup(1, kind="partial"), backup(10, kind="before-restore"), backup(19), *begun, *proofs)
-    assert staying(found, [19], 20.5) == [3, 10, 19, 20]
+    proofs = [[snapshot(day, "old", "kind=proof")] for day in (3, 4)]
+    begun = [[snapshot(day, "old", "part=share/uploads")] for day in (18, 20)]
+    others = backup(1, kind="partial"), backup(5, kind="before-restore"), backup(10, kind="before-restore")
+    assert staying(catalogue(*others, backup(2), backup(19), *begun, *proofs), [19], 20.5) == [4, 10, 19, 20]
