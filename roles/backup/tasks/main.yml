@@ -60,7 +60,7 @@
     state: started
     no_block: true
   changed_when: false
-  when: not ansible_check_mode and not __backup_seen.copy
+  when: not ansible_check_mode and not __backup_seen['copy']
 
 - name: Report a repository that is new, or does not work
   ansible.builtin.debug:

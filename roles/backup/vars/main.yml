@@ -16,7 +16,7 @@ __backup_steps:
     # A copy keeps no key to the original's backups.
     - template: {src: settings.json.j2, dest: "{{ __backup_settings }}", mode: "0600"}
       secret: true
-      present: &backs_up "{{ not __backup_seen.copy }}"
+      present: &backs_up "{{ not __backup_seen['copy'] }}"
     - template: {src: "{item}.j2", dest: "/etc/systemd/system/{item}"}
       each: [ha-web-backup-refresh.service, ha-web-backup-refresh.timer]
       restarts: ha-web-backup-refresh.timer
@@ -25,7 +25,7 @@ __backup_steps:
       present: *backs_up
     - file: {path: "{item}/ha_web_backup.prom", state: absent}
       each: [/var/lib/prometheus/node-exporter, /var/lib/ha-web/metrics]
-      when: "{{ __backup_seen.copy }}"
+      when: "{{ __backup_seen['copy'] }}"
 # Never the repository.
 __backup_role:
   name: backup
