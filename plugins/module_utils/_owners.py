@@ -10,6 +10,8 @@ from collections.abc import Callable, Collection, Iterator
 from contextlib import suppress
 from typing import NamedTuple
 
+from ._trees import walk
+
 
 class Owner(NamedTuple):
     """``mode`` is that of the top folder. Where it has the setgid bit, all folders below get that."""
@@ -21,20 +23,19 @@ class Owner(NamedTuple):
 
 def entries(top: int, wanted: Callable[[os.stat_result], bool]) -> Iterator[tuple[str, os.stat_result]]:
     """Yield what is wanted below an open folder, but for links. Until the next, the path leads to that very file."""
-    for _path, folders, files, inner in os.fwalk(dir_fd=top, onerror=_unless_replaced):
-        for name in folders + files:
-            try:
-                if not wanted(os.stat(name, dir_fd=inner, follow_symlinks=False)):
-                    continue
-                handle = os.open(name, os.O_PATH | os.O_NOFOLLOW, dir_fd=inner)
-            except FileNotFoundError:
+    for inner, name in walk(top):
+        try:
+            if not wanted(os.stat(name, dir_fd=inner, follow_symlinks=False)):
                 continue
-            try:
-                found = os.fstat(handle)
-                if wanted(found) and not stat.S_ISLNK(found.st_mode):
-                    yield f"/proc/self/fd/{handle}", found
-            finally:
-                os.close(handle)
+            handle = os.open(name, os.O_PATH | os.O_NOFOLLOW, dir_fd=inner)
+        except FileNotFoundError:
+            continue
+        try:
+            found = os.fstat(handle)
+            if wanted(found) and not stat.S_ISLNK(found.st_mode):
+                yield f"/proc/self/fd/{handle}", found
+        finally:
+            os.close(handle)
 
 
 def give(top: int, former: Collection[int], owner: Owner) -> None:
@@ -51,8 +52,3 @@ def give(top: int, former: Collection[int], owner: Owner) -> None:
             os.chown(path, owner.uid, owner.gid)
     os.chown(top, owner.uid, owner.gid)
     os.chmod(top, owner.mode)
-
-
-def _unless_replaced(error: OSError) -> None:
-    if not isinstance(error, (FileNotFoundError, NotADirectoryError)):
-        raise error

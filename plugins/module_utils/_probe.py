@@ -35,6 +35,7 @@ from __future__ import annotations
 import errno
 import json
 import os
+import re
 import selectors
 import signal
 import socket
@@ -54,6 +55,7 @@ _ERRORS = {
 }
 _FLUSH_EVERY = 0.1  # seconds; a write for each answer would cost as much as the request itself
 _NAP = 0.1  # seconds: it sleeps no longer, to notice that it slept too long
+_LONGEST = 8 << 20  # bytes of an answer; a longer one counts as truncated
 _STANDSTILL = 0.2  # seconds: the scheduler's share is less
 _SYN_AGAIN = 1.0  # seconds: a shorter time-out is for gaps, which no late success may hide
 _IDLE = 2.0  # seconds: a server may close a connection that has brought no request for longer
@@ -74,14 +76,16 @@ def parse(answer: bytes) -> tuple[int, str, str]:
     head, separator, body = answer.partition(b"\r\n\r\n")
     lines = head.decode("latin-1").split("\r\n")
     words = lines[0].split()
-    if not separator or len(words) < 2 or not words[1].isdigit():
+    if not separator or len(words) < 2 or not re.fullmatch("[0-9]{3}", words[1]):
         return 0, "", "truncated" if answer else "empty"
     pairs = (line.partition(":") for line in lines[1:])
     headers = {name.strip().lower(): value.strip() for name, _colon, value in pairs}
     status = int(words[1])
     length = headers.get("content-length")
     chunked = headers.get("transfer-encoding", "").lower() == "chunked"
-    if (length is not None and len(body) != int(length)) or (chunked and not body.endswith(b"0\r\n\r\n")):
+    if (length is not None and str(len(body)) != (length.lstrip("0") or "0")) or (
+        chunked and not body.endswith(b"0\r\n\r\n")
+    ):
         error = "truncated"
     else:
         error = f"http{status}" if status >= 400 else ""
@@ -228,7 +232,7 @@ class Probe:
         except OSError as failure:
             self._end(request, error=error_word(failure.errno or 0))
             return
-        if data:
+        if data and len(request.answer) < _LONGEST:
             request.answer += data
         else:
             self._end(request, *parse(request.answer))

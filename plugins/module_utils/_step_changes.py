@@ -21,6 +21,7 @@ from typing import Any
 from . import _command, _sysctl
 from ._atomic_write import replace
 from ._found import node
+from ._trees import remove
 
 Change = Mapping[str, Any]
 
@@ -52,7 +53,7 @@ def make(change: Change, content: bytes) -> None:
     elif kind == "link":
         node.put_back(path, {"type": "link", "target": change["src"], "uid": -1, "gid": -1}, "")
     else:
-        node.remove(path)
+        remove(path)
 
 
 def diff(change: Change, content: bytes) -> dict[str, Any]:

@@ -4,11 +4,16 @@
 
 from __future__ import annotations
 
+import errno
 import os
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Generator, Iterator
 from contextlib import suppress
 
 from ._command import output_of
+
+_FOLDER = os.O_RDONLY | os.O_DIRECTORY | os.O_NOFOLLOW
+# So many levels stay open. From deeper ones the way back is "..".
+_HELD = 64
 
 
 def below(folder: str, wanted: Callable[[os.DirEntry[str]], bool] = bool) -> Iterator[os.DirEntry[str]]:
@@ -28,6 +33,44 @@ def below(folder: str, wanted: Callable[[os.DirEntry[str]], bool] = bool) -> Ite
 def _listed(folder: str) -> list[os.DirEntry[str]]:
     with os.scandir(folder) as entries:
         return sorted(entries, key=lambda one: one.name, reverse=True)
+
+
+def walk(top: int) -> Iterator[tuple[int, str]]:
+    """Yield each name below an open folder, with its own folder, which is open until the next.
+
+    No link is followed, whatever is replaced meanwhile, and no path is too long. Raises OSError.
+    """
+    held = [os.dup(top)]
+    try:
+        way = [(os.fstat(top), (yield from _names(top)))]
+        while len(way) > 1 or way[0][1]:
+            if left := way[-1][1]:
+                try:
+                    held.append(os.open(left.pop(), _FOLDER, dir_fd=held[-1]))
+                except (FileNotFoundError, NotADirectoryError):
+                    continue
+                way.append((os.fstat(held[-1]), (yield from _names(held[-1]))))
+                if len(held) > _HELD:
+                    os.close(held.pop(-2))
+            else:
+                way.pop()
+                if len(way) >= _HELD:
+                    held.insert(-1, os.open("..", _FOLDER, dir_fd=held[-1]))
+                    if not os.path.samestat(os.fstat(held[-2]), way[-1][0]):
+                        raise OSError(errno.ESTALE, f"a folder {len(way)} levels deep was moved meanwhile")
+                os.close(held.pop())
+    finally:
+        for one in held:
+            os.close(one)
+
+
+def _names(folder: int) -> Generator[tuple[int, str], None, list[str]]:
+    """Return those of folders."""
+    found = []
+    with suppress(FileNotFoundError), os.scandir(folder) as entries:
+        found = [(one.name, one.is_dir(follow_symlinks=False)) for one in entries]
+    yield from ((folder, name) for name, _is_folder in found)
+    return [name for name, is_folder in found if is_folder]
 
 
 def remove(path: str | os.PathLike[str]) -> None:

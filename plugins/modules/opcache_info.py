@@ -62,10 +62,9 @@ answer:
   sample: {node: web1, provider: compat, enabled: true, hits: 120, misses: 7}
 """
 
-import json
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.lvs.ha_web.plugins.module_utils import _fastcgi
+from ansible_collections.lvs.ha_web.plugins.module_utils import _bounded, _fastcgi
 
 
 def main() -> None:
@@ -94,7 +93,7 @@ def main() -> None:
     except _fastcgi.FastCgiError as error:
         module.fail_json(msg=f"PHP-FPM does not answer at {error}.")
     try:
-        answer = json.loads(body)
+        answer = _bounded.message(body)
     except ValueError:
         answer = None
     if not isinstance(answer, dict):

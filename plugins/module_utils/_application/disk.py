@@ -7,7 +7,6 @@ from __future__ import annotations
 import ctypes
 import errno
 import os
-import select
 import subprocess
 import tarfile
 from collections.abc import Iterable, Iterator
@@ -15,7 +14,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import IO, Any
 
-from .. import _trees
+from .. import _bounded, _trees
 from .model import ReleaseError
 
 _AT_FDCWD, _RENAME_EXCHANGE = -100, 2
@@ -31,7 +30,7 @@ def run(command: list[str], lines: int = 10, **how: Any) -> str:
         how = {"stdin": subprocess.DEVNULL, **how}
         with subprocess.Popen(command, stdout=written, stderr=written, **how) as process:
             written.close()
-            words = "\n".join(_tail(process, output).decode(errors="replace").strip().splitlines()[-lines:])
+            words = "\n".join(_bounded.tails(process, output)[0].strip().splitlines()[-lines:])
     if process.returncode:
         raise ReleaseError(f"{words or 'nothing'} (status {process.returncode})")
     return words
@@ -42,19 +41,6 @@ def _pipe() -> Iterator[tuple[IO[bytes], IO[bytes]]]:
     ends = os.pipe()
     with open(ends[0], "rb", buffering=0) as reader, open(ends[1], "wb", buffering=0) as writer:
         yield reader, writer
-
-
-def _tail(process: subprocess.Popen[bytes], output: IO[bytes]) -> bytearray:
-    """What it has left running is not waited for."""
-    said, runs = bytearray(), True
-    while runs:
-        runs = process.poll() is None
-        if select.select([output], [], [], 0.1 if runs else 0)[0]:
-            if not (more := output.read(_CHUNK)):
-                break
-            said += more
-            del said[:-_CHUNK]
-    return said
 
 
 def remove(path: Path) -> None:

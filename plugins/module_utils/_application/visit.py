@@ -64,7 +64,7 @@ def look(visit: Visit, page: str) -> tuple[str, str]:
     """The same, at once and without the application's name and URL."""
     try:
         return _verdict(visit, *_follow(visit, page))
-    except (OSError, HTTPException) as error:
+    except (OSError, HTTPException, ValueError) as error:
         # It may have asked for a client's certificate.
         return "warning" if isinstance(error, ssl.SSLError) else "error", f"{page} does not answer: {error}"
 

@@ -11,6 +11,7 @@ import tempfile
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
 
+from .._trees import remove
 from .model import BackupError, Settings
 
 # The server's own work must not run out of room.
@@ -36,11 +37,16 @@ def folder(settings: Settings) -> Iterator[str]:
         with _locked(str(above), fcntl.LOCK_EX):
             for left in above.glob("scratch-*"):
                 with suppress(OSError), _locked(str(left), fcntl.LOCK_EX | fcntl.LOCK_NB):
-                    shutil.rmtree(left)
+                    remove(left)
             made = tempfile.mkdtemp(dir=above, prefix="scratch-")
             stack.enter_context(_locked(made, fcntl.LOCK_EX))
-        stack.callback(shutil.rmtree, made, ignore_errors=True)
+        stack.callback(_remove_if_possible, made)
         yield made
+
+
+def _remove_if_possible(path: str) -> None:
+    with suppress(OSError):
+        remove(path)
 
 
 @contextmanager

@@ -17,6 +17,7 @@ from typing import Any
 
 from .. import _command
 from .._atomic_write import flush, make_folder, replace
+from .._trees import remove
 from .model import Entry, Record, Trace, removed, sysctl_path
 
 RECORDS = "/var/lib/ha-web/found"
@@ -122,14 +123,6 @@ def put_back(path: str, was: Entry, folder: str) -> None:
         os.chmod(beside, was["mode"])
     os.replace(beside, path)
     flush(os.path.dirname(path))
-
-
-def remove(path: str) -> None:
-    """Remove a file, or a directory with all that is in it. Under another name it may be gone already."""
-    if os.path.isdir(path) and not os.path.islink(path):
-        shutil.rmtree(path)
-    elif os.path.lexists(path):
-        os.unlink(path)
 
 
 def records() -> dict[str, Record]:

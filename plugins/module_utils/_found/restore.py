@@ -8,6 +8,7 @@ import os
 import shutil
 from collections.abc import Callable, Sequence
 
+from .. import _trees
 from . import model, node
 from .model import UNKNOWN, Entry, Record
 
@@ -92,7 +93,7 @@ class Restorer:
         paths = node.traces(record.owns)
         paths += [path for path in node.matching(record.replaces) if path not in record.files]
         for path in paths:
-            self._remove(path, node.remove)
+            self._remove(path, _trees.remove)
         folder = node.copies(record.role)
         for path, was in record.files.items():
             if not node.same(path, was, folder):

@@ -19,6 +19,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from functools import partial
+from itertools import takewhile
 from typing import NamedTuple, TypeVar
 
 from .._users import acting_as, owner_of
@@ -37,6 +38,8 @@ _DELETED = re.compile(r"\.nfs[0-9a-f]{16,}")
 _KINDS = (stat.S_IFDIR, stat.S_IFREG, stat.S_IFLNK)
 # A file that was written within so many seconds may change again without a new time.
 _YOUNG_S = 3
+# Each level holds two folders open.
+_DEEPEST = 200
 _GONE = (errno.ENOENT, errno.ESTALE)
 
 
@@ -67,6 +70,8 @@ class Folder:
         return self.do(partial(os.open, name, flags | os.O_NOFOLLOW | os.O_NONBLOCK, 0o600, dir_fd=self.fd), owner)
 
     def enter(self, name: str, owner: os.stat_result) -> Folder:
+        if self.path.count("/") >= _DEEPEST:
+            raise ShareError(f"{self.path[:200]}... is more than {_DEEPEST} folders deep. Remove that folder.")
         descriptor = self.open(name, os.O_DIRECTORY, owner)
         # A server may refuse root even the attributes.
         return self.do(partial(Folder, descriptor, f"{self.path}{name}/", self._hidden_below), owner)
@@ -149,7 +154,9 @@ class Mark:
         listed: set[bytes] = set()
         if self.is_of_this_move():
             with open(self._share.open(MARK, os.O_RDONLY), "rb") as file:
-                listed = self._share.do(lambda: set(file))
+                listed = self._share.do(
+                    lambda: set(takewhile(lambda line: line.endswith(b"\n"), iter(partial(file.readline, 100), b"")))
+                )
         return self._unlisted(self._share, listed)
 
     def _unlisted(self, folder: Folder, listed: set[bytes]) -> Iterator[str]:

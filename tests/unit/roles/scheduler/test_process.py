@@ -21,3 +21,9 @@ def test_last_lines_reach_a_slow_journal(tmp_path):
             wait_for("its start", ready.exists, 30)
             process.stop(30)
         assert journal.communicate()[0] == b"last\n"
+
+
+def test_line_cannot_choose_its_level_in_the_journal(capfd):
+    process = Process(r"printf '<0>one\n <1><0>two\n\0<0>three <0>\n'", pwd.getpwuid(os.getuid()).pw_name, {})
+    assert process.has_ended(30) and process.output().startswith("<0>one")
+    assert capfd.readouterr().out == "one\ntwo\nthree <0>\n"

@@ -12,6 +12,9 @@ import subprocess
 import tempfile
 from pathlib import Path
 
+from ansible_collections.lvs.ha_web.plugins.module_utils import _bounded
+
+from ..terminal import printable
 from . import binding, pairs
 from .configuration import Configuration, Keys, Wanted
 
@@ -80,15 +83,12 @@ def _run(command: list[str], seconds: float, **environment: str) -> tuple[bool, 
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
-        errors="replace",
         env={**os.environ, **environment},
         start_new_session=True,
     ) as process:
-        try:
-            said = process.communicate(timeout=seconds)[0]
-        except subprocess.TimeoutExpired:
+        [said] = _bounded.tails(process, process.stdout, seconds=seconds)
+        if process.poll() is None:
             os.killpg(process.pid, signal.SIGKILL)
-            said = process.communicate()[0]
             who = "the DNS hook" if re.search(r"running \S+ \w+ dns-01 .*\n\Z", said) else "the CA"
             said += f"\n{who} has not answered in {seconds:g} s"
     return process.returncode == 0, said
@@ -96,7 +96,7 @@ def _run(command: list[str], seconds: float, **environment: str) -> tuple[bool, 
 
 def cause(said: str) -> str:
     """Return the line of uacme's output that says most."""
-    details = re.findall(r'"detail": ?("(?:[^"\\]|\\.)*")', said)
+    details = re.findall(r'"detail": ?("(?:[^"\\]|\\["\\/bfnrt]|\\u[0-9a-fA-F]{4})*")', said)
     if hook := re.search(r"the DNS hook has .*", said):
         words = f"{hook[0]}; journalctl -t ha-web-acme-hook has its output"
     elif _UNKNOWN_CHALLENGE in said:
@@ -107,4 +107,4 @@ def cause(said: str) -> str:
         words = transport[-1]
     else:
         words = ["uacme has failed", *filter(None, said.splitlines())][-1].removeprefix("uacme: ")
-    return " ".join(words.split()).rstrip(".")[:_LONGEST_CAUSE]
+    return printable(" ".join(words.split()).rstrip(".")[:_LONGEST_CAUSE])

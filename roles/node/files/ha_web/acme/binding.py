@@ -18,10 +18,13 @@ from typing import Any
 from urllib.error import HTTPError
 from urllib.request import Request, urlopen
 
+from ansible_collections.lvs.ha_web.plugins.module_utils import _bounded
+
 from .configuration import Configuration, Keys
 
-_ANSWER_S = 10
+_ANSWER_S, _IN_ALL_S = 10, 60
 _NONCES = 5
+_LONGEST = 1 << 16
 
 
 def register(configuration: Configuration, keys: Keys, key_file: Path) -> str:
@@ -32,11 +35,14 @@ def register(configuration: Configuration, keys: Keys, key_file: Path) -> str:
         return subprocess.run(command, input=data, capture_output=True, check=True).stdout
 
     try:
-        with urlopen(keys.directory, timeout=_ANSWER_S) as answer:
-            urls = json.load(answer)
+        with _bounded.within(_IN_ALL_S), urlopen(keys.directory, timeout=_ANSWER_S) as answer:
+            urls = _bounded.message(answer.read(_LONGEST), {"newAccount": str, "newNonce": str})
         account = _account(configuration, keys, urls["newAccount"])
         for _attempt in range(_NONCES):
-            with urlopen(Request(urls["newNonce"], method="HEAD"), timeout=_ANSWER_S) as answer:
+            with (
+                _bounded.within(_IN_ALL_S),
+                urlopen(Request(urls["newNonce"], method="HEAD"), None, _ANSWER_S) as answer,
+            ):
                 nonce = answer.headers["Replay-Nonce"]
             header = {"alg": "RS256", "jwk": keys.jwk, "nonce": nonce, "url": urls["newAccount"]}
             refusal = _post(urls["newAccount"], _signed(header, account, sign))
@@ -58,13 +64,13 @@ def _account(configuration: Configuration, keys: Keys, url: str) -> dict[str, An
 
 
 def _post(url: str, body: dict[str, str]) -> str:
-    try:
-        with urlopen(
-            Request(url, json.dumps(body).encode(), {"Content-Type": "application/jose+json"}), None, _ANSWER_S
-        ):
-            return ""
-    except HTTPError as error:
-        return error.read().decode(errors="replace") or str(error)
+    request = Request(url, json.dumps(body).encode(), {"Content-Type": "application/jose+json"})
+    with _bounded.within(_IN_ALL_S):
+        try:
+            with urlopen(request, timeout=_ANSWER_S):
+                return ""
+        except HTTPError as error:
+            return error.read(_LONGEST).decode(errors="replace") or str(error)
 
 
 def _signed(header: dict[str, Any], payload: dict[str, Any], sign: Callable[[bytes], bytes]) -> dict[str, str]:

@@ -56,15 +56,17 @@ def parse(text: str) -> Pair | None:
     except subprocess.CalledProcessError:
         return None
     fields = dict(re.findall(r"(?m)^(\w+)=(.*)$", said))
-    return Pair(
-        text=text,
-        names=tuple(name.lower() for name in re.findall(r"DNS:([^,\s]+)", said)),
-        begins=ssl.cert_time_to_seconds(fields["notBefore"]),
-        ends=ssl.cert_time_to_seconds(fields["notAfter"]),
-        public_key="".join(_PUBLIC_KEY.findall(said)),
-        serial=fields["serial"],
-        issued=_STAND_IN not in fields["issuer"],
-    )
+    with suppress(KeyError, ValueError):
+        return Pair(
+            text=text,
+            names=tuple(name.lower() for name in re.findall(r"DNS:([^,\s]+)", said)),
+            begins=ssl.cert_time_to_seconds(fields["notBefore"]),
+            ends=ssl.cert_time_to_seconds(fields["notAfter"]),
+            public_key="".join(_PUBLIC_KEY.findall(said)),
+            serial=fields["serial"],
+            issued=_STAND_IN not in fields["issuer"],
+        )
+    return None
 
 
 def join(chain: str, key: str) -> Pair | None:

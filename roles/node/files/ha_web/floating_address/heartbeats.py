@@ -12,12 +12,21 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from typing import Any
 
+from ansible_collections.lvs.ha_web.plugins.module_utils import _bounded
 from ansible_collections.lvs.ha_web.plugins.module_utils._overlay.layout import FLOATING, HEARTBEAT_PORT
 
-from .election import Vote
+from .election import FIT, Vote
 
 _EVERY_S = 0.5
 SILENCE_S = 3
+_SHAPE = {
+    "fitness": range(FIT + 1),
+    "master": bool,
+    "hears": [str],
+    "holder": str,
+    "failures": int,
+    "valid_s": range(61),
+}
 
 
 class Heartbeats:
@@ -57,8 +66,8 @@ class Heartbeats:
         with suppress(OSError):
             for _message in range(1000):
                 message, sender = self._line.recvfrom(8192)
-                with suppress(KeyError, TypeError, ValueError):
-                    name, said = self._peers[sender], json.loads(message)
+                with suppress(KeyError, ValueError):
+                    name, said = self._peers[sender], _bounded.message(message, _SHAPE)
                     self._votes[name] = Vote(*(said[field] for field in Vote._fields))
                     self._valid_until[name] = time.monotonic() + said["valid_s"]
 

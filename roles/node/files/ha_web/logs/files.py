@@ -20,6 +20,8 @@ from .entry import Entry, dated
 from .sources import File
 
 _BLOCK = 1 << 16
+# Of one file, from its end. PHP can make one of any size in no time, by leaving a hole.
+_MOST_UNTRUSTED = 256 << 20
 # Of a stack trace.
 _MOST_LINES = 20
 _COLOUR = re.compile(rb"\x1b\[[\d;]*m")
@@ -45,10 +47,11 @@ def paths(file: File) -> list[str]:
     return sorted(filter(os.path.isfile, glob.glob(file.pattern)))
 
 
-def _backwards(log: BinaryIO) -> Iterator[str]:
+def _backwards(log: BinaryIO, untrusted: bool) -> Iterator[str]:
     """Of a line that is longer than a block, its start."""
     end, rest = log.seek(0, os.SEEK_END), b""
-    while end:
+    first = max(end - _MOST_UNTRUSTED, 0) if untrusted else 0
+    while end > first:
         start = log.seek(max(end - _BLOCK, 0))
         rest, *lines = (log.read(end - start) + rest[:_BLOCK]).split(b"\n")
         yield from map(_text, reversed(lines))
@@ -70,7 +73,7 @@ def newest(file: File, path: str, since: float) -> Iterator[Entry]:
             below: deque[str] = deque(maxlen=_MOST_LINES)
             last: list[str] = []
             oldest = None
-            for at, text in map(dated, filter(None, _backwards(log))):
+            for at, text in map(dated, filter(None, _backwards(log, file.untrusted))):
                 if at is None:
                     below.appendleft(text)
                     last += [text] * (len(last) < _MOST_LINES)

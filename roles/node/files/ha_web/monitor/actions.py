@@ -4,11 +4,12 @@
 
 from __future__ import annotations
 
-import json
 import time
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, NamedTuple
+
+from ansible_collections.lvs.ha_web.plugins.module_utils import _bounded
 
 from . import agent, orders
 from .configuration import Configuration, Node
@@ -232,10 +233,10 @@ def _cleared(node: Node, port: int, secret: bytes) -> Result:
     body = peer_request(secret, node.name, "clear")
     try:
         answer = request(node.address, port, "/peer", method="POST", headers=headers, body=body, seconds=2.0)
-        data = json.loads(answer.body)
+        data = _bounded.message(answer.body)
     except TransportError as error:
         return Result(node.name, False, str(error))
-    except (ValueError, RecursionError):
+    except ValueError:
         data = None
     if isinstance(data, dict) and data.get("cleared") is True:
         return Result(node.name, True, "done")

@@ -9,6 +9,8 @@ import threading
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.lvs.ha_web.plugins.module_utils import _bounded
+
 from . import orders, pins, timeline
 from .configuration import Configuration, Node
 from .orders import MalformedError, Order, RefusalError
@@ -113,8 +115,8 @@ def _ask(
         seconds=seconds,
     )
     try:
-        data = json.loads(answer.body)
-    except (ValueError, RecursionError):
+        data = _bounded.message(answer.body)
+    except ValueError:
         data = None
     if not isinstance(data, dict):
         raise TransportError(f"{host.name} gives no proper answer ({answer.status}). Look at ha-web-monitor there.")

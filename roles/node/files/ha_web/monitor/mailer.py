@@ -14,12 +14,13 @@ from email.message import EmailMessage
 from email.utils import formatdate, make_msgid
 from typing import NoReturn
 
+from ansible_collections.lvs.ha_web.plugins.module_utils import _bounded
 from ansible_collections.lvs.ha_web.plugins.module_utils._copy import is_copy
 
 from .configuration import Configuration, Mail, Origin, load
 from .messenger import serve, signed
 from .outbox import Letter
-from .outside import PATIENCE, UndeliveredError, cause, trust
+from .outside import IN_ALL, PATIENCE, UndeliveredError, cause, trust
 
 _CHALLENGE, _LOGGED_IN = 334, 235
 # The queue of a copy takes mail from this address alone: roles/mail/templates/main.cf.j2.
@@ -66,7 +67,7 @@ class Mailer:
     @contextmanager
     def _relay(self) -> Iterator[smtplib.SMTP]:
         try:
-            with closing(self._connect()) as relay:
+            with _bounded.within(IN_ALL), closing(self._connect()) as relay:
                 if self._access["tls"] == "starttls":
                     relay.starttls(context=trust(self._access["ca"]))
                 relay.ehlo_or_helo_if_needed()

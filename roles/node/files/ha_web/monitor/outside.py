@@ -15,7 +15,10 @@ from urllib import request
 from urllib.error import URLError
 from urllib.parse import unquote, urlencode, urlsplit
 
+from ansible_collections.lvs.ha_web.plugins.module_utils import _bounded
+
 PATIENCE = 10.0  # seconds for each answer
+IN_ALL = 6 * PATIENCE
 # OpenSSL's codes for a certificate of another name or address. Python's words for them name the host.
 _OTHER_NAME = (62, 64)
 
@@ -54,7 +57,8 @@ def cause(error: BaseException) -> str:
 @contextmanager
 def _explained() -> Iterator[None]:
     try:
-        yield
+        with _bounded.within(IN_ALL):
+            yield
     except (OSError, HTTPException, ValueError) as error:
         raise UndeliveredError(cause(error)) from None
 

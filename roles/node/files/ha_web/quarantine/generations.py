@@ -13,12 +13,16 @@ import os
 import time
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from itertools import islice
 from pathlib import Path
 from typing import Any, NamedTuple
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace
+from ansible_collections.lvs.ha_web.plugins.module_utils._bounded import fits
 
 _EPOCHS = 1000
+# Of one host. All go back to it in one datagram.
+_DISKS = 500
 # An epoch, and the count in it.
 Generation = tuple[int, int]
 
@@ -35,6 +39,9 @@ def parse_generations(fields: Mapping[str, Any]) -> dict[str, Generation]:
 
 
 def parse_letter(fields: Sequence[Any]) -> Letter:
+    """A later release may know more fields. Raises ValueError."""
+    if not fits(fields[:2], 2 * [{str: [int, int]}]):
+        raise ValueError("no letter")
     return Letter(*map(parse_generations, fields[:2]))
 
 
@@ -101,7 +108,8 @@ class Witness:
 
     def hear(self, address: str, told: Mapping[str, Generation]) -> None:
         known = self.remembered[address]
-        self.remembered[address] = known | {disk: max(one, known.get(disk, one)) for disk, one in told.items()}
+        merged = known | {disk: max(one, known.get(disk, one)) for disk, one in told.items()}
+        self.remembered[address] = dict(islice(merged.items(), _DISKS))
 
     def save(self) -> None:
         if (remembered := dict(self.remembered)) != self._saved:

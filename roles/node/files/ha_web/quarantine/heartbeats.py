@@ -11,6 +11,7 @@ from contextlib import suppress
 from math import inf
 from typing import Any
 
+from ansible_collections.lvs.ha_web.plugins.module_utils import _bounded
 from ansible_collections.lvs.ha_web.plugins.module_utils._quarantine import PORT
 
 from .generations import Letter, parse_letter
@@ -18,6 +19,7 @@ from .model import Report, parse
 
 _MISSED_S, _VALID_S = 0.8, 3
 _IP_FREEBIND = 15
+_LETTER, _REPORT = {"letter": list}, {"host": str, "misses": [str], "report": dict}
 
 
 class Heartbeats:
@@ -51,11 +53,11 @@ class Heartbeats:
         with suppress(OSError):
             for _message in range(1000):
                 data, source = self._line.recvfrom(65536)
-                with suppress(AttributeError, KeyError, TypeError, ValueError):
-                    self._take(self._names[source], json.loads(data), now)
+                with suppress(KeyError, ValueError):
+                    self._take(self._names[source], _bounded.message(data, (_LETTER, _REPORT)), now)
 
     def _take(self, sender: str, message: Mapping[str, Any], now: float) -> None:
-        if "letter" in message:
+        if _bounded.fits(message, _LETTER):
             self.letters[sender] = parse_letter(message["letter"])
             return
         host = message["host"]

@@ -8,6 +8,8 @@ from collections import deque
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
+from ansible_collections.lvs.ha_web.plugins.module_utils._bounded import fits
+
 SETTINGS = "/etc/ha-web/quarantine.json"
 Settings = Mapping[str, Any]
 DIRECTORS, WEB, DATABASE, STORAGE = EVERY_TIER = "directors", "web", "database", "replicated_storage"
@@ -75,9 +77,20 @@ class Report(NamedTuple):
     stopping: bool = False
 
 
+_SYMPTOMS = {str: [float, float, str]}
+_SHAPE = {
+    **{"symptoms": _SYMPTOMS, "links": _SYMPTOMS, "votes": {str: [str, str, str]}},
+    **{name: [str] for name in ("silent", "serves", "pool", "left", "writers")},
+    **dict.fromkeys(("outdated", "starting", "stopping"), bool),
+}
+
+
 def parse(fields: Mapping[str, Any]) -> Report:
-    """A later release may know more fields and kinds. Raises AttributeError and TypeError."""
-    report = Report(**{name: value for name, value in fields.items() if name in Report._fields})
+    """A later release may know more fields and kinds. Raises ValueError."""
+    known = {name: value for name, value in fields.items() if name in Report._fields}
+    if not fits(known, {name: _SHAPE[name] for name in known}):
+        raise ValueError("no report")
+    report = Report(**known)
     return report._replace(
         symptoms={kind: Symptom(*one) for kind, one in report.symptoms.items()},
         links={peer: Symptom(*one) for peer, one in report.links.items()},

@@ -23,7 +23,7 @@ _STUCK_S, _SILENT_S, _EXCUSES_S = 1.5, 3, 10
 _MANY = 4
 # The level of a pool that is full, and gets on.
 _BUSY = 4
-_CONNECTED = "03"
+_CONNECTED, _COLUMNS = "03", 8
 
 
 class Mounts:
@@ -102,7 +102,9 @@ class Pools:
     def probe(self) -> None:
         self._pools = {path: self._pools.get(path) or Pool(path) for path in glob.glob(f"{_SOCKETS}*.sock")}
         lines = Path("/proc/net/unix").read_text(encoding="latin-1").split("\n")
-        sockets, now = [line.split() for line in lines if _SOCKETS in line and line.count(" ") > 6], time.monotonic()
+        # Any user can name a socket, also with blanks and line breaks.
+        sockets = [one for line in lines if _SOCKETS in line and len(one := line.split()) == _COLUMNS]
+        now = time.monotonic()
         readings = [one.look(sockets, now) for one in self._pools.values()]
         self._reading = max(readings, key=lambda one: (not one.busy, one.level), default=Reading())
 

@@ -9,12 +9,15 @@ import socket
 import threading
 import time
 
+from ansible_collections.lvs.ha_web.plugins.module_utils import _bounded
+
 from ..monitor.figures import Reader
 from ..monitor.view import Sample, Scrapes, Seen
 from ..settings import Settings
 
 # As a host counts for the monitor that has been silent for long.
 _GONE = Seen(failures=3, failing=float("inf"))
+_LONGEST = 16 << 20
 
 
 def _age_s() -> float:
@@ -33,10 +36,11 @@ def ask(settings: Settings, seconds: float) -> Scrapes:
         source = settings["sources"]["ipv6" if ":" in address else "ipv4"]
         try:
             # The kernel of a busy host answers too, so a dead one is not waited for long.
-            with socket.create_connection((address, port), 4, (source, 0)) as line, line.makefile("rb") as file:
+            with socket.create_connection((address, port), 4, (source, 0)) as line:
                 found[key] = Seen(error=f"it has not reported within {seconds:g} s", refused=True)
-                line.settimeout(None)
-                figures = Reader().read(file.read().decode())
+                # One that is cut off here lacks its last line.
+                report = _bounded.stream(line, 2 * _LONGEST, end - time.monotonic()).read(_LONGEST)
+            figures = Reader().read(report.decode())
             if not figures.all("node_time_seconds"):
                 raise ValueError
             found[key] = Seen((Sample(0, figures),))

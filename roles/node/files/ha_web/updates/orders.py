@@ -17,7 +17,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.lvs.ha_web.plugins.module_utils import _claim, _track_files
+from ansible_collections.lvs.ha_web.plugins.module_utils import _bounded, _claim, _track_files
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import make_folder, replace_anyway
 from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import TEXTFILES, metric, publish
 
@@ -54,16 +54,18 @@ def _send(settings: Settings, address: str, order: str) -> str:
         line.connect((address, settings["port"]))
         line.settimeout(_ANSWER_S)
         line.sendall(f"{order} {settings['host']}\n".encode())
-        with line.makefile(encoding="utf-8", errors="replace") as answer:
-            return answer.readline(500).strip()
+        return _line(line, 500)
+
+
+def _line(line: socket.socket, longest: int) -> str:
+    return _bounded.stream(line, 1 << 16, _ANSWER_S).readline(longest).decode(errors="replace").strip()
 
 
 def accept(settings: Settings, line: socket.socket, sender: str) -> None:
-    with suppress(OSError), line.makefile("rw", encoding="utf-8", errors="replace") as file:
-        line.settimeout(_ANSWER_S)
-        order, _blank, host = file.readline(300).strip().partition(" ")
+    with suppress(OSError):
+        order, _blank, host = _line(line, 300).partition(" ")
         if settings["director"] and sender == settings["updates"]["senders"].get(host):
-            file.write(f"{obey(settings, order, host) or _DONE}\n")
+            line.sendall(f"{obey(settings, order, host) or _DONE}\n".encode(errors="replace"))
 
 
 def obey(settings: Settings, order: str, host: str) -> str:

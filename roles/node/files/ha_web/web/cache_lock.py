@@ -20,6 +20,7 @@ from ..systemd import Notifier
 # The fetch may be a download or a stream, and a line of the log can be lost.
 LONGEST_S = 10
 _REMEMBERED = 10000
+_LOGGED = re.compile(rb"([0-9a-f.]+):(\w*):(\S*)\s*$")
 _GO = "HTTP/1.1 204 No Content\r\nX-Accel-Redirect: @page\r\nX-Cache-Ticket: {}\r\nConnection: close\r\n\r\n"
 
 
@@ -64,14 +65,19 @@ def feed_watchdog(systemd: Notifier) -> None:
     asyncio.get_running_loop().call_later(LONGEST_S, feed_watchdog, systemd)
 
 
+async def _page(reader: asyncio.StreamReader) -> str:
+    if not (length := re.search(rb"Content-Length: (\d{1,6})\r", await reader.readuntil(b"\r\n\r\n"))):
+        raise ValueError("no key")
+    return hashlib.sha256(await reader.readexactly(int(length[1]))).hexdigest()
+
+
 async def serve(ask_socket: str, log_socket: str) -> None:
     feed_watchdog(Notifier())
     locks = Locks()
 
     async def ask(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        with suppress(OSError, EOFError):
-            length = re.findall(rb"Content-Length: (\d+)", await reader.readuntil(b"\r\n\r\n"))[0]
-            ticket = await locks.acquire(hashlib.sha256(await reader.readexactly(int(length))).hexdigest())
+        with suppress(OSError, EOFError, ValueError, asyncio.LimitOverrunError, asyncio.TimeoutError):
+            ticket = await locks.acquire(await asyncio.wait_for(_page(reader), LONGEST_S))
             writer.write(_GO.format(ticket).encode())
             # Its visitor has left, so nginx will not report.
             if writer.is_closing():
@@ -81,9 +87,10 @@ async def serve(ask_socket: str, log_socket: str) -> None:
     await asyncio.start_unix_server(ask, ask_socket, backlog=4096)
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM | socket.SOCK_NONBLOCK) as log:
         log.bind(log_socket)
-        while line := await asyncio.get_running_loop().sock_recv(log, 1024):
-            ticket, completion, stored = line.decode().split()[-1].split(":")
-            locks.release(ticket, answered=completion == "OK", cacheable=stored == "1" or completion != "OK")
+        while True:
+            if told := _LOGGED.search(await asyncio.get_running_loop().sock_recv(log, 1024)):
+                answered = told[2] == b"OK"
+                locks.release(told[1].decode(), answered, cacheable=told[3] == b"1" or not answered)
 
 
 def main(*arguments: str) -> None:

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import contextlib
 import json
+import re
 import socket
 import tempfile
 import threading
@@ -263,4 +264,20 @@ def test_any_figures_make_a_state(one: dict[int, str], two: dict[int, str]) -> N
         ("lvs1", "node"): files.seen(changed(files.MASTER.text(), one)),
         ("lvs2", "node"): files.seen(changed(files.BACKUP.text(), two)),
     }
+    assert json.dumps(state.state(CONFIGURATION, told, files.NOW), allow_nan=False)
+
+
+SOURCE = "".join(file.read_text() for file in sorted(Path(state.__file__).parent.rglob("*.py")))
+NAMES = sorted(set(re.findall(r'"((?:ha_web|node|nginx|apache)_\w+)"', SOURCE)))
+LABELS = sorted(set(re.findall(r'"([a-z_]{2,12})"', SOURCE)))
+
+
+@pytest.mark.parametrize("word", [None, "", "web1", "nan", "-1"])
+@pytest.mark.parametrize("value", [0, 1, -1e17, files.NOW])
+def test_any_labels_make_a_state(word: str | None, value: float) -> None:
+    """Each metric that the monitor knows, from each exporter, with no label or with all."""
+    labels = "" if word is None else ",".join(f'{label}="{word}"' for label in LABELS)
+    fresh = "".join(f"{name} {files.NOW}\n" for name in NAMES if name.endswith(("time_seconds", "timestamp_seconds")))
+    odd = "".join(f"{name}{{{labels}}} {value}\n" for name in NAMES if f"{name} " not in fresh)
+    told = dict.fromkeys(files.well(), files.seen(fresh + odd, ages=[0.5]))
     assert json.dumps(state.state(CONFIGURATION, told, files.NOW), allow_nan=False)

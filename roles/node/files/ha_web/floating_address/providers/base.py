@@ -4,19 +4,23 @@
 
 from __future__ import annotations
 
-import signal
 import time
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
+from itertools import count
 from typing import Any
 
+from ansible_collections.lvs.ha_web.plugins.module_utils import _bounded
+
+from ...terminal import printable
 from ..election import STRANGER
 
 CALL_S, MOVE_S = 10.0, 60.0
 # Each director makes so many calls at once, and all together so many in an hour: half of what Hetzner allows.
 _BURST, _AN_HOUR = 60, 1800
 _LONGEST_WAIT_S = 120
+_LONGEST_ANSWER = 8 << 20
 
 
 class ApiError(Exception):
@@ -35,6 +39,16 @@ def refusal(status: int, code: str, message: str, retry_after: str = "") -> ApiE
     """Return the error for an HTTP status."""
     wait_s = min(int(retry_after), _LONGEST_WAIT_S) if retry_after.isdigit() else 5 * (status == 429)
     return ApiError(f"{status} {code} {message}", code=code, lasting=status in (401, 403, 404), wait_s=wait_s)
+
+
+def whole(pieces: Iterable[bytes]) -> bytes:
+    """Return the body of an answer."""
+    body = bytearray()
+    for piece in pieces:
+        body += piece
+        if len(body) > _LONGEST_ANSWER:
+            raise ApiError(f"its answer has more than {_LONGEST_ANSWER >> 20} MiB")
+    return bytes(body)
 
 
 class Provider(ABC):
@@ -72,6 +86,13 @@ class Provider(ABC):
     def director_with(self, *addresses: str, key: str = "public_address") -> str:
         return next((str(name) for name, one in self.directors.items() if one[key] in addresses), STRANGER)
 
+    def pages(self) -> Iterator[int]:
+        """Yield the numbers of a list's pages."""
+        for number in count(1):
+            if number > 1 and time.monotonic() > self._end:
+                raise ApiError(f"a list has not ended within {MOVE_S:g} s")
+            yield number
+
     def poll(self, done: Callable[[], bool]) -> None:
         pause_s = 0.5
         while not done():
@@ -86,16 +107,8 @@ class Provider(ABC):
         price_s = 3600 * len(self.directors) / _AN_HOUR
         self._paid_until = max(self._paid_until, time.monotonic()) + price_s
         time.sleep(max(0, self._paid_until - time.monotonic() - _BURST * price_s))
-
-        def late(*_signal: object) -> None:
-            raise _Late(f"no answer within {seconds or CALL_S:g} s")
-
-        signal.signal(signal.SIGALRM, late)
-        signal.setitimer(signal.ITIMER_REAL, seconds or CALL_S)
-        try:
+        with _bounded.within(seconds or CALL_S, _Late(f"no answer within {seconds or CALL_S:g} s")):
             yield
-        finally:
-            signal.setitimer(signal.ITIMER_REAL, 0)
 
     def masked(self, text: str) -> str:
         for secret in filter(None, map(self.api.get, ("token", "secret_key", "access_key"))):
@@ -110,7 +123,7 @@ class Provider(ABC):
             yield
         except (Exception, _Late) as error:
             known = error if isinstance(error, ApiError) else ApiError(_cause(error))
-            cause = " ".join(self.masked(str(known)).split())[:200].rstrip(".")
+            cause = printable(" ".join(self.masked(str(known)).split())[:200].rstrip("."))
             words = f"The provider does not {what} {self.address}: {cause}."
             raise ApiError(words, lasting=known.lasting, wait_s=known.wait_s) from None
 

@@ -8,13 +8,17 @@ import json
 import urllib.error
 import urllib.request
 from contextlib import suppress
-from itertools import count
+from functools import partial
 from typing import Any
 
 from ..election import NOBODY
-from .base import ApiError, Provider, refusal
+from .base import ApiError, Provider, refusal, whole
 
 _ENDPOINT = "https://api.digitalocean.com/v2"
+
+
+def _read(answer: Any) -> Any:
+    return json.loads(whole(iter(partial(answer.read, 1 << 16), b"")))
 
 
 class Api(Provider):
@@ -27,11 +31,11 @@ class Api(Provider):
         with self.call():
             try:
                 with urllib.request.urlopen(request) as answer:
-                    return json.load(answer)
+                    return _read(answer)
             except urllib.error.HTTPError as answer:
                 error = {"id": "", "message": answer.reason}
                 with answer, suppress(ValueError, TypeError):
-                    error.update(json.load(answer))
+                    error.update(_read(answer))
                 raise refusal(answer.code, error["id"], error["message"], answer.headers["Retry-After"] or "") from None
 
     def _name(self, droplet: dict[str, Any]) -> str:
@@ -44,7 +48,7 @@ class Api(Provider):
         return self._name(droplet) if droplet else NOBODY
 
     def identity(self) -> int:
-        pages = count(1)
+        pages = self.pages()
         while not self._droplet:
             if not (droplets := self._request(f"/droplets?per_page=200&page={next(pages)}")["droplets"]):
                 raise ApiError(f"the token's team has no Droplet with {self.own['public_address']}", lasting=True)

@@ -9,11 +9,13 @@ from contextlib import suppress
 from typing import Any
 
 from ..election import NOBODY
-from .base import ApiError, Provider, refusal
+from .base import ApiError, Provider, refusal, whole
 
 
 def _raise_refusal(answer: Any, **_options: object) -> None:
-    """Before the SDK sees it, which would repeat the request."""
+    """Before the SDK sees it, which would repeat the request, and read without a limit."""
+    with answer:
+        answer._content = whole(answer.iter_content(1 << 16))
     if not answer.ok:
         error = {"code": "", "message": answer.reason}
         with suppress(ValueError, LookupError, TypeError):
@@ -37,11 +39,11 @@ class Api(Provider):
             return self._client.request(method, path, hooks={"response": _raise_refusal}, **options)
 
     def _all(self, kind: str) -> Iterator[dict[str, Any]]:
-        page = 1
-        while page:
+        for page in self.pages():
             answer = self._request("GET", f"/{kind}", params={"page": page, "per_page": 50})
             yield from answer[kind]
-            page = answer["meta"]["pagination"]["next_page"]
+            if not answer["meta"]["pagination"]["next_page"]:
+                return
 
     def _list_servers(self) -> None:
         addresses = {one["id"]: (one["public_net"]["ipv4"] or {}).get("ip", "") for one in self._all("servers")}

@@ -10,6 +10,8 @@ import subprocess
 import sys
 from contextlib import suppress
 
+from ansible_collections.lvs.ha_web.plugins.module_utils import _bounded
+
 from ..election import NOBODY
 from .base import MOVE_S, ApiError, Provider
 
@@ -36,12 +38,11 @@ class Api(Provider):
                 stdin=subprocess.DEVNULL,
                 stdout=subprocess.PIPE,
                 stderr=subprocess.PIPE,
-                errors="replace",
                 start_new_session=True,
             ) as process,
         ):
             try:
-                output, errors = process.communicate()
+                output, errors = _bounded.tails(process, process.stdout, process.stderr)
             finally:
                 with suppress(ProcessLookupError):
                     os.killpg(process.pid, signal.SIGKILL)
