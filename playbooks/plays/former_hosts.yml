@@ -42,7 +42,19 @@
           has nfs $records/nfs /etc/systemd/system/ha-web-storage.service
           has exporter $records/exporter /etc/systemd/system/prometheus-node-exporter.service.d/ha-web.conf
           has monitor $records/monitor /etc/ha-web-monitor
+          apache=/etc/apache2/apache2.conf
+          ! grep -qs /srv/applications/ $apache || grep -q HA_WEB_TOP_GUARDS $apache || echo ignores_htaccess
       register: ha_web_traces
+
+    - name: Say what Apache will close
+      ansible.builtin.include_role:
+        name: lvs.ha_web.apache
+        tasks_from: closing
+        apply: {tags: [apache]}
+      vars:
+        # Nothing is installed here.
+        packages_installed: {}
+      when: "'ignores_htaccess' in ha_web_traces.stdout_lines and inventory_hostname in ha_web_topology.groups.web"
 
     - name: Group the hosts that have an optional role, or leave one
       ansible.builtin.group_by:

@@ -31,6 +31,11 @@ options:
     description: C(nginx_apache_files), where the inventory sets it.
     type: list
     elements: str
+  closing:
+    description: Warns instead of what the applications still serve and Apache will refuse. Fails if that is a whole site.
+    type: bool
+    default: false
+    version_added: 0.7.0
   seconds:
     description: Time limit of the search.
     type: float
@@ -55,6 +60,7 @@ findings:
 """
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess import closing
 from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess.advice import survey
 
 
@@ -64,12 +70,19 @@ def main() -> None:
             "virtual_hosts": {"type": "list", "elements": "dict", "required": True},
             "writable": {"type": "list", "elements": "str", "default": []},
             "nginx_files": {"type": "list", "elements": "str"},
+            "closing": {"type": "bool", "default": False},
             "seconds": {"type": "float", "default": 10},
         },
         supports_check_mode=True,
     )
     sites, found = survey(module.params, module.params["seconds"])
-    findings = [str(advice) for site in sites for advice in site.advice(found)]
+    hosts = module.params["virtual_hosts"]
+    if not module.params["closing"]:
+        findings = [str(advice) for site in sites for advice in site.advice(found)]
+    elif obstacles := [words for host in hosts for words in closing.obstacles(host)]:
+        module.fail_json(msg=" ".join(obstacles))
+    else:
+        findings = [words for host in hosts for words in closing.notes(host, found)]
     for words in findings:
         module.warn(words)
     module.exit_json(changed=False, findings=findings)

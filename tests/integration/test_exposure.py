@@ -10,6 +10,7 @@ from __future__ import annotations
 import http.client
 import json
 import os
+import random
 import shutil
 import socket
 import ssl
@@ -67,6 +68,7 @@ HARMLESS = [
     "RewriteRule ^old$ /new [R=301,L]\n# RewriteRule . - [F]",
 ]
 GATE = ON + "RewriteRule ^images/members/ /index.php [L]\nRewriteRule ^images/nothing/ /index.php [L]"
+UNFOLLOWED = ON + "RewriteRule ^images/members/[a-z]+ - [F]"
 Module = Callable[..., dict[str, Any]]
 Put = Callable[[Path, str], None]
 
@@ -160,7 +162,9 @@ class Served:
     @pytest.mark.parametrize("folder", ["/storage", "/cache"])
     def test_only_access_directives_apply_there(self, put: Put, folder: str) -> None:
         nested = '<If "true">\n<If "true">\nRequire all granted\n</If>\n</If>\n'
-        put(HOMES / f"shop/current/public{folder}/.htaccess", nested + "RewriteEngine On\nRewriteRule txt$ - [G]")
+        put(
+            HOMES / f"shop/current/public{folder}/.htaccess", nested + "RewriteEngine On\nRewriteRule txt$ /new [R=301]"
+        )
         assert ask("shop", f"{folder}/x.php")[0] == 403
         assert ask("shop", f"{folder}/in/file.txt") == (200, "a file")
 
@@ -227,9 +231,8 @@ class Served:
         put(WIKI / "images/.htaccess", ON + "RewriteRule ^members/ /index.php [L]")
         put(WIKI / "data/in/.htaccess", ON + "RewriteRule \\.txt$ /index.php [L]")
         assert [ask("wiki", f"/{folder}/in/file.txt")[0] for folder in ("images", "data")] == [200, 403]
-        told = "\n".join(self.search(module, "wiki"))
-        assert "where PHP can write. Open: /images/members. " in told
-        assert "nobody gets the files in /data/in: " in told
+        assert ask("wiki", "/images/members/file.txt")[0] == 403
+        assert not [words for words in self.search(module, "wiki") if "/images/members" in words or "/data/in" in words]
 
     def test_password_among_uploads(self, put: Put) -> None:
         put(ROOT / "users", "ann:{SHA}W6ph5Mm5Pz8GgiULbPgzG37mj9g=\n")
@@ -318,12 +321,10 @@ class TestWithoutOverride(Served):
     def test_rewrite_rule_of_the_root_is_told_until_a_line_closes_its_folder(self, module: Module, put: Put) -> None:
         """closed is wiki with such a line."""
         for name in ("wiki", "closed"):
-            put(HOMES / name / "current/.htaccess", GATE)
+            put(HOMES / name / "current/.htaccess", UNFOLLOWED)
         assert ask("wiki", "/images/members/file.txt") == (200, "a secret")
-        assert self.search(module, "wiki") == [
-            'Virtual host "wiki": an .htaccess that denies access has no effect. Open: /images/members. '
-            "To close it, write in apache_virtual_hosts: {name: wiki, allow_override: All}."
-        ]
+        [words] = self.search(module, "wiki")
+        assert "at its top have no effect. Open: /images/members/" in words
         assert ask("closed", "/images/members/file.txt")[0] == 403
         assert self.search(module, "closed") == []
 
@@ -340,10 +341,10 @@ class TestWithoutOverride(Served):
             return [line for line in (tmp_path / "figures").read_text().splitlines() if '{site="wiki"' in line]
 
         assert not found()
-        put(WIKI / "images/in/.htaccess", "RedirectMatch 403 txt$")
+        put(WIKI / ".htaccess", UNFOLLOWED)
         [line] = found()
         assert line.startswith("ha_web_htaccess_finding{")
-        assert "Open: /images/in." in line
+        assert "Open: /images/members/" in line
 
     def test_search_follows_no_link_of_php_and_reads_no_fifo(self, module: Module) -> None:
         link, fifo = SHARE / "storage/app/public/link", SHARE / "storage/app/public/in/.htaccess"
@@ -438,3 +439,35 @@ class TestWithOverride(Served):
         assert [head("cached", "/?a").getheader("X-Cache") for _again in range(2)] == ["MISS", "HIT"]
         put(HOMES / "cached/current/.htaccess", "Require ip 127.0.0.1")
         assert [head("cached", "/?b").getheader("X-Cache") for _again in range(2)] == ["MISS", "MISS"]
+
+    @pytest.mark.parametrize("seed", range(3))
+    def test_uploads_are_closed_wherever_mod_rewrite_would_refuse(self, put: Put, seed: int) -> None:
+        """The same rules and files in the release, where Apache applies them, and among the uploads."""
+        draw = random.Random(seed)
+        names = ["a.pdf", "b.JPG", "doc/c.docx", "doc/2026/d-1.pdf", "docs/e.jpeg", "paid_x/f.mp4", "g.tar.png"]
+        pieces = [
+            *("doc", "docs?", "/", "/?", "2026", r"\d{4}", "[0-9]+", ".*", "(.+)", "[^/]+", "(doc|paid_x)", "(doc/)?"),
+            *(r"\.", r"\.pdf", r"\.(jpe?g|mp4)", r"\.(?:docx?|p(df|ng))", r"d\-1", "x*", "(^|/)", "(a|)", "|", "e{0}"),
+        ]
+
+        def pattern() -> str:
+            return draw.choice(["", "^"]) + "".join(draw.choices(pieces, k=draw.randint(1, 3))) + draw.choice(["", "$"])
+
+        for name in names:
+            for folder in ("real", "images/drawn"):
+                put(WIKI / folder / name, "a file")
+        refused = served = 0
+        for _one in range(60):
+            flags = [" [OR]" if draw.random() < 0.3 else "", ""][-draw.randint(1, 2) :] * draw.randint(0, 1)
+            conditions = "".join(f"RewriteCond %{{REQUEST_URI}} {pattern()}{one}\n" for one in flags)
+            rules = f"{ON}{conditions}RewriteRule {pattern()} - [{draw.choice(['F', 'NC,F', 'G'])}]"
+            for folder in ("real", "images/drawn"):
+                write(WIKI / folder / ".htaccess", rules)
+            for name in names:
+                real, ours = (ask("wiki", f"/{folder}/{name}")[0] for folder in ("real", "images/drawn"))
+                assert real == 200 or ours == 403, (rules, name)
+                refused, served = refused + (real != 200), served + (ours == 200)
+        assert refused > 20
+        assert served > 100
+        for folder in ("real", "images/drawn"):
+            (WIKI / folder / ".htaccess").unlink()

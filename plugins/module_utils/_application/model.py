@@ -17,11 +17,14 @@ GATES = "/run/ha-web-gates"
 MARK = ".ha-web-release"
 # A link in each release. nginx keys cached pages by where it leads.
 PAGES = ".ha-web-pages"
+# In a release whose top .htaccess concerns files that nginx would serve itself.
+GUARDED = ".ha-web-guarded"
 # In a release that differs from its source: what was changed in the dashboard.
 CHANGES = ".ha-web-changes"
 # What version control and desktops leave among the files. No release has it from outside.
 LITTER = re.compile(
-    rf"\.(git|hg|svn|DS_Store|_.*)|__MACOSX|Thumbs\.db|desktop\.ini|{'|'.join(map(re.escape, (MARK, PAGES, CHANGES)))}"
+    r"\.(git|hg|svn|DS_Store|_.*)|__MACOSX|Thumbs\.db|desktop\.ini|"
+    + "|".join(map(re.escape, (MARK, PAGES, GUARDED, CHANGES)))
 )
 # In the first shared folder. Who touches it purges the page cache of all servers.
 PURGE = ".ha-web-purge"
@@ -127,6 +130,8 @@ class Application:
     pool: str = ""
     # The one that it has without a user of its own.
     usual_pool: str = ""
+    # The paths for which its virtual host says who gets in: / where that applies .htaccess files in full.
+    settled: list[str] = field(default_factory=list)
     aliases: list[str] = field(default_factory=list)
     user: str = ""
     group: str = ""

@@ -35,7 +35,21 @@ from pathlib import Path
 from typing import Any
 
 from .._atomic_write import flush, replace
-from . import account, changes, declared, gate, live, maintenance, page_cache, php, secret, store, turn, wordpress
+from . import (
+    account,
+    changes,
+    declared,
+    gate,
+    guarded,
+    live,
+    maintenance,
+    page_cache,
+    php,
+    secret,
+    store,
+    turn,
+    wordpress,
+)
 from .commands import Commands
 from .disk import remove, run
 from .folders import Folders
@@ -261,6 +275,7 @@ class Node:
         overlay = Overlay(self._application, self.serving())
         former = overlay.links()
         changed = self._refresh(changed + overlay.settle(), former, may_run=not hands_over)
+        guarded.mark(self._application, self.serving())
         for release in self._releases():
             # One that does not fit the inventory is refused when somebody goes back to it.
             with suppress(ReleaseError):
@@ -340,6 +355,7 @@ class Node:
             _EACH: self._commands.each_is_due(release),
             _HOME: account.home_differs(self._application),
             "the page cache": page_cache.is_missing(self._application, release),
+            "the mark of its .htaccess": guarded.differs(self._application, release),
         }
         return [*overlay.differences(), *(name for name, is_due in due.items() if is_due)]
 
@@ -352,10 +368,12 @@ class Node:
         written = overlay.write(partial(self.folders.seed, release, seeds))
         if release != self.serving():
             overlay.settle()
+            guarded.mark(self._application, release)
             if self._application.each:
                 self._commands.hook("each", release)
             page_cache.clear(self._application, release)
         else:
+            guarded.mark(self._application, release)
             # Folders and files go to a new user of PHP with its reload: until then that user can run nothing.
             waits = self.folders.differences(release) + overlay.differences() or account.former(self._application)
             self._refresh(written, former, may_run=not waits)

@@ -11,9 +11,10 @@ from typing import Any, NamedTuple
 
 from .._application.model import is_below
 from .._users import WEB_USER
-from .denials import ALL, CLOSES, CLOSES_BELOW, FORBIDS, OF_DRUPAL, REWRITES, SCRIPTS
+from .denials import ALL, FORBIDS, OF_DRUPAL, REWRITES, SCRIPTS
 from .dumps import DUMPS
-from .search import LINK, UNFINISHED, Folder, Found, search
+from .search import LINK, UNFINISHED, UNFOLLOWED, Folder, Found, search
+from .top import REMEDY
 
 # What access and no_php take, and YAML without quotes.
 _PLAIN = re.compile(r"(/[A-Za-z0-9_.=@+~-]+)+")
@@ -41,7 +42,6 @@ class Site:
         self._overrides = host["allow_override"] != "None"
         self._access = [rule["path"].rstrip("/") for rule in host["access"]]
         self._writable = writable
-        self._written = [url for url in host["access_only"] if url not in host["htaccess"]]
         # nginx always leaves these to Apache.
         self._guarded = [rule["path"].rstrip("/") for rule in host["access"] if "adds" in rule]
         self._guarded += host["htaccess"]
@@ -50,27 +50,27 @@ class Site:
     def folders(self) -> list[Folder]:
         """Return the document root and the aliases."""
         closed = [url for url in self._access if self._reaches_apache(url)]
+        release = (tuple(self._host["access_only"]), tuple(self._host["settled"])) if self._is_followed("") else None
         return [
-            Folder(self.name, url, path, (*closed, *(one for one in self._folders if not is_below(url, one))), url)
+            Folder(self.name, url, path, (*closed, *others), url, release=release)
             for url, path in self._folders.items()
+            for others in [[one for one in self._folders if not is_below(url, one)]]
         ]
 
     def advice(self, findings: Iterable[Found]) -> Iterator[Advice]:
         own = sorted(one for one in findings if one.host == self.name)
-        # Of a folder with both kinds CLOSES counts: its rules are meant for all files.
-        closed = {one.url: one.kind for one in reversed(own) if self._closes(one)}
         remedies: dict[str, list[str]] = {}
         for one in own:
-            remedy, url = self._remedy(one, closed.get(one.url, "")), one.url + one.below
+            remedy, url = self._remedy(one), one.url + one.below
             if remedy and not _within(url, remedies.get("access", []) if remedy != UNFINISHED else []):
-                remedies.setdefault(remedy, []).append(one.url if remedy == "closed" else url)
+                remedies.setdefault(remedy, []).append(url)
         for remedy, urls in remedies.items():
             yield Advice(self.name, *self._words(remedy, list(dict.fromkeys(urls))))
 
-    def _closes(self, found: Found) -> bool:
-        """Whether Apache closes the folder for its rewrite rules."""
-        below = found.kind == CLOSES_BELOW and found.url not in self._written
-        return (below or found.kind == CLOSES) and _within(found.url, self._written)
+    def _is_followed(self, url: str) -> bool:
+        """Whether Apache takes from an .htaccess there who gets in, and refuses what its other rules guard."""
+        in_release = self._host["in_release"] and not self._overrides and not _within(url, self._host["aliases"])
+        return in_release or _within(url, self._host["access_only"])
 
     def _reaches_apache(self, url: str) -> bool:
         """Whether Apache serves the static files there too."""
@@ -80,10 +80,10 @@ class Site:
             return self._overrides or _within(url, self._access)
         return _within(url, self._nginx_files)
 
-    def _remedy(self, found: Found, closed: str) -> str:
+    def _remedy(self, found: Found) -> str:
         """The name of the setting that is missing; empty where nothing is open."""
         url, kind, target = found.url, found.kind, found.url + found.below
-        if kind == UNFINISHED:
+        if kind in (UNFINISHED, UNFOLLOWED):
             return kind
         if kind == LINK:
             return "no_php" if self._runs_uploads(url) else ""
@@ -91,8 +91,10 @@ class Site:
             return ""
         if kind == OF_DRUPAL and not url and any(path.endswith("*.php") for path in self._access):
             return ""
-        if kind in (FORBIDS, OF_DRUPAL, REWRITES, CLOSES, CLOSES_BELOW):
-            return self._remedy_of_rules(found, closed)
+        if kind != OF_DRUPAL and self._is_followed(url):
+            return ""
+        if kind in (FORBIDS, OF_DRUPAL, REWRITES):
+            return self._remedy_of_rules(found)
         return self._remedy_of_denial(url, kind)
 
     def _is_settled(self, url: str) -> bool:
@@ -100,14 +102,7 @@ class Site:
         closed = _within(url, self._access) and self._reaches_apache(url)
         return closed or _within(url, self._host["published"]) or bool(re.search(DUMPS, f"{url}/", re.IGNORECASE))
 
-    def _remedy_of_rules(self, found: Found, closed: str) -> str:
-        if closed:
-            # Where they refuse all to all, that is what they say.
-            return "closed" if found.kind == REWRITES or closed == CLOSES_BELOW else ""
-        if found.kind in (CLOSES, CLOSES_BELOW):
-            return ""
-        if _within(found.url, self._written):
-            return "rules"
+    def _remedy_of_rules(self, found: Found) -> str:
         if not self._overrides_at(found.url):
             return "access" if _within(found.url, self._host["aliases"]) else "allow_override"
         return "" if self._is_served(found.url + found.below, found.url) else "nginx_apache_files"
@@ -116,8 +111,6 @@ class Site:
         served = kind == SCRIPTS or self._is_served(url, url)
         if _within(url, self._access) or self._overrides_at(url):
             return "" if served else "nginx_apache_files"
-        if self._is_in_release(url) or (_within(url, self._host["access_only"]) and served):
-            return ""
         whole = kind == ALL and _PLAIN.fullmatch(url)
         return "access" if whole or _within(url, self._host["aliases"]) else "allow_override"
 
@@ -157,8 +150,8 @@ class Site:
                 f"scripts that PHP writes can be run through the link {paths}.",
                 f"To prevent it, {self._setting(f'no_php: [{listed}]')}.",
             )
-        if remedy in ("rules", "closed"):
-            return self._words_of_rules(remedy, paths, urls)
+        if remedy == UNFOLLOWED:
+            return f"rules of the .htaccess at its top have no effect. Open: {paths}.", REMEDY
         nginx = self._for_nginx(urls)
         if remedy == "nginx_apache_files":
             return f"nginx serves files that an .htaccess protects. Open: {paths}.", f"To close it, {nginx}."
@@ -166,21 +159,6 @@ class Site:
         return (
             f"an .htaccess that denies access has no effect. Open: {paths}.",
             f"To close it, {self._setting(line)}{f', and {nginx}' if nginx else ''}.",
-        )
-
-    def _words_of_rules(self, remedy: str, paths: str, urls: list[str]) -> tuple[str, str]:
-        trust = "no_php: []" if self._overrides else "allow_override: All, no_php: []"
-        applying = f"Or write {{{trust}}} there, which applies them and lets uploaded scripts run."
-        closing = self._setting(self._closing(urls))
-        if remedy == "closed":
-            return (
-                f"nobody gets the files in {paths}: rewrite rules of an .htaccess guard them, and are not applied "
-                "where PHP can write.",
-                f"If that is right, {closing}. To serve them to all, list them in published. {applying}",
-            )
-        return (
-            f"rewrite rules and conditions of an .htaccess have no effect where PHP can write. Open: {paths}.",
-            f"If they protect files, {closing}, which closes all there. If not, list it in published. {applying}",
         )
 
     def _setting(self, line: str) -> str:

@@ -6,18 +6,16 @@ from __future__ import annotations
 
 import re
 
-from .rewrites import GUARDS_ALL, GUARDS_SOME, guarded
+from .rewrites import guarded
 
 # By access directives: the whole folder to everybody; some files, or to some clients; scripts alone.
 ALL, SOME, SCRIPTS = "all", "some", "scripts"
 # By other directives: they refuse requests; they send them elsewhere, which may be to a script that asks for a login.
 FORBIDS, REWRITES = "forbids", "rewrites"
-# Where PHP can write, Apache closes the folder for such rules: anywhere; only below the top of the uploads.
-CLOSES, CLOSES_BELOW = "closes", "closes_below"
 # What Drupal's own file denies, and its kind too.
 OF_DRUPAL = "of_drupal"
 
-_DRUPAL = (r'<filesmatch "\.(engine|inc|install|', r'rewriterule "/\.|^\.(?!well', 'rewriterule "^(.+/.*|autoload)')
+DRUPAL = (r'<filesmatch "\.(engine|inc|install|', r'rewriterule "/\.|^\.(?!well', 'rewriterule "^(.+/.*|autoload)')
 _NOBODY = re.compile(r"require all denied|deny from all")
 _LETS_IN = re.compile(r"allow from |require (?!all denied)")
 _RESTRICTS = re.compile(r"deny from |require (?!all granted)")
@@ -40,7 +38,7 @@ def denials(text: str) -> set[str]:
             sections = sections[:-1]
         elif line.startswith("<"):
             sections = [*sections[-_DEEPEST:], line]
-        elif any(one.startswith(_DRUPAL) for one in (*sections, line)):
+        elif any(one.startswith(DRUPAL) for one in (*sections, line)):
             found.add(OF_DRUPAL)
         elif _RESTRICTS.match(line):
             found |= _kind(line, [one for one in sections if not one.startswith(_TRANSPARENT)])
@@ -55,12 +53,7 @@ def denials(text: str) -> set[str]:
 
 def rewrites(text: str) -> set[tuple[str, str]]:
     """Return the kinds of its rewrite rules, each with the beginning of the paths that it concerns."""
-    lines = _lines(text)
-    found = {(REWRITES, path) for path in guarded(lines)}
-    if any(line.lower().startswith("rewriteengine on") for line in lines):
-        closing = ((CLOSES, GUARDS_ALL), (CLOSES_BELOW, GUARDS_SOME))
-        found |= {(kind, "") for kind, expression in closing if re.search(expression, text)}
-    return found
+    return {(REWRITES, path) for path in guarded(_lines(text))}
 
 
 def _lines(text: str) -> list[str]:

@@ -1,30 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""The rewrite rules of an .htaccess that may protect files.
-
-Where PHP can write, Apache applies none: one could run a script. It closes their folder if the file matches GUARDS_ALL,
-or GUARDS_SOME below the top of the uploads. Those are for PCRE and Python alike, without blanks, quotes and #.
-"""
+"""The rewrite rules of an .htaccess that send requests for existing files to a script or a page."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
 
-_BLANK, _REST = r"[^\S\n]", r"[^\n]*"
-# Conditions that ask who the visitor is, whether the file is there, or that make exceptions.
-_OF_A_GUARD = r"\S*(cookie|remote_|authorization|filename\S*\s+-[fs]|uri\S*\s+!)"
-# It refuses, or leads to a script or to another page. A move for good is no login.
-_ACTION = (
-    rf"{_BLANK}+(\S*\.php|{_REST}[\[,]{_BLANK}*(f|forbidden|g|gone|(r|redirect)(=(30[237]|4..|temp))?){_BLANK}*[\],]"
-    r"|\x22?https?://\S*\s*$)"
-)
-_RULE = (
-    rf"(?im)(\A|^{_BLANK}*rewriterule{_REST}\n)((?!{_BLANK}*rewrite(rule|cond\s+(?!\s|{_OF_A_GUARD}))){_REST}\n)*"
-    rf"{_BLANK}*rewriterule{_BLANK}+(?=\S)"
-)
-GUARDS_ALL = rf"{_RULE}[\x22^(]*(\.[*+]?[)$\x22]*)?{_ACTION}"
-GUARDS_SOME = rf"{_RULE}(?!\S*(ph[p(t]|cgi))\S+{_ACTION}"
+from .guards import LEADS, REFUSES
 
 _FOR_FILES = re.compile(r"rewritecond \S*filename\S* -[fs]\b")
 # For what is no file, or for another scheme or name.
@@ -48,11 +31,11 @@ def guarded(lines: Sequence[str]) -> Iterator[str]:
             if words[2] == "-" and any(map(_FOR_FILES.match, asked)) and len(pattern) < 4 and "L" in line[-8:]:
                 # Files are served, and only the rest goes on.
                 return
-            leads = words[2] != "-" and re.match(_ACTION, f" {' '.join(words[2:])}", re.IGNORECASE)
+            leads = words[2] != "-" and re.match(f"{LEADS}|{REFUSES}", " ".join(words[2:]), re.IGNORECASE)
             if leads and not _spares_files(pattern, asked):
-                paths = [f"/{_beginning(found[1])}" for found in map(_OF_PATH.match, conditions) if found]
-                yield (beginning := _beginning(pattern)) or next(iter(paths), "")
-                if beginning and not pattern.startswith("^"):
+                paths = [f"/{beginning(found[1])}" for found in map(_OF_PATH.match, conditions) if found]
+                yield (start := beginning(pattern)) or next(iter(paths), "")
+                if start and not pattern.startswith("^"):
                     # It matches deeper down too.
                     yield ""
             conditions = []
@@ -63,7 +46,7 @@ def _spares_files(pattern: str, conditions: Sequence[str]) -> bool:
     return bool(pattern == "^$" or of_scripts or any(map(_NO_GUARD.match, conditions)))
 
 
-def _beginning(pattern: str) -> str:
+def beginning(pattern: str) -> str:
     """The text with which all that it matches begins."""
     found = None if "|" in re.sub(r"(?<=[\w/.])\([^()]*\)", "", pattern) else _PLAIN.match(pattern)
     return re.sub(r"[\\()]", "", found[1]) if found else ""

@@ -14,17 +14,20 @@ import signal
 import stat
 import threading
 import time
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from .._application.model import is_below
 from .._users import HTTPD_GID
-from .denials import denials, rewrites
+from . import top
+from .denials import ALL, denials, rewrites
 
 # A link that leads to where PHP can write; a folder whose search has not ended.
 LINK, UNFINISHED = "link", "unfinished"
+# What the rules at the top of a release keep from strangers, and Apache does not.
+UNFOLLOWED = "unfollowed"
 # A silent share holds one of them, and the others go on.
 _THREADS = 8
 _LARGEST = 256 * 1024
@@ -52,6 +55,8 @@ class Folder:
     # The real folders of the links on the way: a link to above one of them is a loop.
     linked_from: tuple[str, ...] = ()
     is_link: bool = False
+    # For the top of a release, where Apache does not apply all rules: the uploads, and the paths that are settled.
+    release: tuple[tuple[str, ...], tuple[str, ...]] | None = None
 
 
 def search(folders: Sequence[Folder], writable: Sequence[str], user: str, seconds: float) -> list[Found]:
@@ -136,7 +141,12 @@ class _Search:
             if self._is_writable(path) and not self._is_writable(folder.linked_from[-1]):
                 self._tell(folder, LINK)
         with suppress(OSError):
-            text = _read(f"{path}/.htaccess")
+            text = read(f"{path}/.htaccess")
+            if folder.release and not folder.url:
+                for url in top.unfollowed(text, files(path), *folder.release):
+                    self._tell(folder, UNFOLLOWED, url)
+                if top.conditional(text):
+                    self._tell(folder, UNFOLLOWED)
             for kind in denials(text):
                 self._tell(folder, kind)
             for kind, beginning in rewrites(text):
@@ -159,6 +169,15 @@ class _Search:
         return any(is_below(path, one) for one in self._writable)
 
 
+def files(root: str) -> Iterator[str]:
+    """Yield the URLs of the files of a release. No link is followed, and no folder that is closed to all."""
+    for folder, inner, names in os.walk(root):
+        if ".htaccess" in names and folder != root and denials(read(f"{folder}/.htaccess")) == {ALL}:
+            inner.clear()
+        else:
+            yield from (f"{folder[len(root) :]}/{name}" for name in names)
+
+
 def _existing(folder: str, beginning: str) -> str | None:
     """The path in a folder that holds all whose names begin like that; None where there is no such file."""
     whole = f"/{beginning}".rstrip("/")
@@ -168,7 +187,7 @@ def _existing(folder: str, beginning: str) -> str | None:
     return whole.rpartition("/")[0] if any(others) else None
 
 
-def _read(path: str) -> str:
+def read(path: str) -> str:
     """Without waiting for a FIFO, or reading a device."""
     with open(os.open(path, os.O_RDONLY | os.O_NONBLOCK), "rb") as file:
         return file.read(_LARGEST).decode(errors="replace") if stat.S_ISREG(os.fstat(file.fileno()).st_mode) else ""

@@ -61,6 +61,7 @@ class VirtualHost:
     htaccess has those that the application names for that; nginx serves none of their files.
     With in_release, that holds for each folder below the document root too. cached has the folders whose
     files nginx may cache, each with the folders above it. private_files has the patterns of files that nobody gets.
+    settled has the paths for which the inventory says who gets in. Where the file guarded_mark exists, nginx caches none.
     """
 
     name: str
@@ -89,6 +90,8 @@ class VirtualHost:
     cached: Mapping[str, Sequence[str]] = field(default_factory=dict)
     private_files: Sequence[str] = ()
     rewrites: Sequence[Mapping[str, Any]] = ()
+    settled: Sequence[str] = ()
+    guarded_mark: str = ""
 
     @property
     def endpoint(self) -> str:
@@ -247,20 +250,30 @@ def _access_only(host: VirtualHost, urls: Sequence[str], trusted: bool) -> dict[
     return {url: _path(host, url) for url in urls}
 
 
-def places(host: VirtualHost) -> dict[str, list[str]]:
+def places(host: VirtualHost) -> dict[str, list[Any]]:
     """Return what apache2.conf has rules for, by kind. Only ``uploads`` are URLs.
 
     ``written`` are the folders of access_only that PHP writes to. Those of ``below_rules`` are subject to the rewrite
-    rules of the document root too.
+    rules of the document root too. ``guarded`` has the folders below which Apache refuses what rules guard, each with
+    its URL and the first level at which it looks.
     """
     written = {url: path for url, path in host.access_only.items() if url not in host.htaccess}
     overrides = host.allow_override != "None"
+    guarded = {url: (path, url, 0) for url, path in host.access_only.items() if url in written or url}
+    if host.in_release and not overrides:
+        whole = {"": (host.document_root, "", 0 if "" in written else 1)}
+        guarded = whole | {url: one for url, one in guarded.items() if _alias(host, url)}
     return {
+        "guarded": [one for url, one in guarded.items() if not any(_is_inside(host, url, x) for x in guarded)],
         "uploads": list(dict.fromkeys([*host.no_php, *written])) if host.no_php else [],
         "written": list(dict.fromkeys(written.values())),
         "below_rules": [path for url, path in written.items() if overrides and url and not _alias(host, url)],
         "published_files": [_path(host, url) for url in host.published],
     }
+
+
+def _is_inside(host: VirtualHost, url: str, folder: str) -> bool:
+    return url.startswith(f"{folder}/") and _alias(host, url) == _alias(host, folder)
 
 
 def _path(host: VirtualHost, url: str) -> str:

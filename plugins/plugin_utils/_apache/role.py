@@ -12,9 +12,9 @@ from hashlib import sha256
 from operator import itemgetter
 from typing import Any
 
-from ...module_utils._application.model import Application
+from ...module_utils._application.model import GUARDED, Application
 from ...module_utils._htaccess.dumps import DUMPS, LEFT_BEHIND
-from ...module_utils._htaccess.rewrites import GUARDS_ALL, GUARDS_SOME
+from ...module_utils._htaccess.guards import GUARDS, TOP_GUARDS, TOP_REFUSES
 from ...module_utils._problems import Problem, report
 from .._application import derived, uploads, users
 from .._fields import named, whole
@@ -38,7 +38,7 @@ from .hosts import (
 # What the module htaccess_info is given: not env and the like, which may hold secrets.
 _SEARCHED = (
     *("name", "document_root", "php_socket", "no_php", "allow_override", "aliases", "root_scripts_only"),
-    *("access_only", "htaccess", "in_release", "published"),
+    *("access_only", "htaccess", "in_release", "published", "settled"),
 )
 _OBSOLETE = Problem(
     "apache_php_socket",
@@ -121,6 +121,8 @@ def _guarded(host: VirtualHost, application: Application) -> VirtualHost:
     )
     host = replace(host, access=[*host.access, *({**one, "adds": True} for one in rules)])
     host = replace(host, published=[*host.published, *(url.rstrip("/") for url in application.published)])
+    settled = dict.fromkeys([*private, *(one["path"] for one in host.access), *host.published])
+    host = replace(host, settled=list(settled), guarded_mark=f"{application.current}/{GUARDED}")
     return with_htaccess(host, [url.rstrip("/") for url in application.htaccess])
 
 
@@ -167,7 +169,7 @@ def _configuration(values: Mapping[str, Any], hosts: Sequence[VirtualHost]) -> d
         "cached_depth": uploads.DEPTH,
         "dumps": DUMPS,
         "left_behind": LEFT_BEHIND,
-        "guards": {"all": GUARDS_ALL, "some": GUARDS_SOME},
+        "guards": {"GUARDS": GUARDS, "TOP_GUARDS": TOP_GUARDS, "TOP_REFUSES": TOP_REFUSES},
         "virtual_hosts": [
             {**asdict(host), "endpoint": host.endpoint, "endpoints": listed, **places(host)}
             for host, listed in zip(hosts, endpoints)

@@ -109,6 +109,15 @@ def guarded(one: Application, hosts: Any) -> list[str]:
     return [rule["path"] for rule in listed if isinstance(rule, dict) and isinstance(rule.get("path"), str)]
 
 
+def settled(one: Application, hosts: Any, allow_override: Any) -> list[str]:
+    """The paths for which its virtual host says who gets in."""
+    host = named(hosts, one.name)
+    if host.get("allow_override", allow_override) not in (None, "None"):
+        return ["/"]
+    published = host["published"] if isinstance(host.get("published"), list) else []
+    return [*guarded(replace(one, access=[]), hosts), *map(str, published)]
+
+
 def mount_points(mounts: Sequence[Mapping[str, Any]], applications: Applications) -> dict[str, str]:
     """The mount point of each folder on shared storage, also by its paths through a release."""
     by_name = {one.get("name"): one["path"] for one in mounts}

@@ -20,7 +20,7 @@ from .._php.pools import SHARED_SESSIONS
 from .._role import Role
 from . import users
 from .declaration import VARIABLE, is_git
-from .derived import guarded, installs, placed, session_store, with_database
+from .derived import guarded, installs, placed, session_store, settled, with_database
 from .renewal import Renewal
 from .settings import HOST, PURGE, URL
 
@@ -72,6 +72,7 @@ def configured(role: Role, applications: Sequence[Application]) -> list[Applicat
     mounts = {share["name"]: share["mount"] for share in role.topology.get("shares", ())}
     urls = {name: str(one["url"]) for name, one in role.topology.get("applications", {}).items()}
     found = [placed(one, hosts, pools, mounts) for one in applications]
+    found = [replace(one, settled=settled(one, hosts, role.variable("apache_allow_override"))) for one in found]
     found = [replace(x, url=urls[x.name]).filled({URL: urls[x.name]}) if x.name in urls else x for x in found]
     found = [one.filled({HOST: urlsplit(one.url).netloc}) if one.url else one for one in found]
     found = [one.filled({PURGE: one.purge_file}) for one in found]

@@ -10,13 +10,16 @@ from dataclasses import dataclass, field
 from urllib.parse import unquote
 from zlib import crc32
 
-from ...module_utils._application.model import Application
+from ...module_utils._application.model import GUARDED, Application
+from ...module_utils._htaccess.top import ASSETS
 from .fields import block, text
 from .uploads import Uploads
 
 _MAINTENANCE = "/.ha-web-maintenance"
 # Set for a request below a folder with an .htaccess. In front of a path, it makes one that no file has.
 BELOW_HTACCESS = "$below_htaccess"
+# The same for a file that the .htaccess at the top may concern.
+BELOW_TOP = "$below_top"
 IN_BRICK = "$in_brick"
 # The folders on a request's way that are looked into. What lies deeper is left to Apache unseen.
 _LEVELS = 9
@@ -66,6 +69,11 @@ def htaccess_maps() -> Iterator[str]:
     yield 'map "" $local_uri { default ""; }'
     yield f'map "" {BELOW_HTACCESS} {{ default ""; }}'
     yield 'map "" $checked_upload { default ""; }'
+    yield 'map "" $top_htaccess { default ""; }'
+    assets = text(rf"~*^there:.*\.({ASSETS})\z")
+    yield from block(
+        f"map $top_htaccess:$uri {BELOW_TOP}", "volatile;", '~^: "";', f'{assets} "";', "default /.htaccess;"
+    )
     yield "# No file of a brick if a rewrite has changed the path since its folders were looked into."
     yield from block(
         rf'map "{BELOW_HTACCESS}\n$checked_upload\n$uri" {IN_BRICK}',
@@ -78,18 +86,22 @@ def htaccess_maps() -> Iterator[str]:
         yield f"map $local_uri $htaccess_{level} {{ {entry} }}"
 
 
-def htaccess(left: list[str], uploads: list[Uploads]) -> Iterator[str]:
+def htaccess(application: Application, left: list[str], uploads: list[Uploads]) -> Iterator[str]:
     """Yield lines of a server. No folder is looked into where an expression of ``left`` matches, as for shares.
 
     Of ``uploads`` those of the brick are. ha-web-local-reads judges the .htaccess at its top.
     """
     found = f"set {BELOW_HTACCESS} /.htaccess;"
     unseen = "|".join([*(one.removeprefix("~") for one in left), f"^(/[^/]+){{{_LEVELS + 1}}}/"])
+    mark = f"{application.current}/{GUARDED}"
+    yield "if (-f $document_root/.htaccess) { set $top_htaccess there; }"
+    yield f"if (-f {mark}) {{ set $top_htaccess guarded; }}"
     yield "set $local_root $document_root;"
     yield "set $local_uri $uri;"
     yield f'if ($uri ~ {text(unseen)}) {{ set $local_uri ""; {found} }}'
     for one in (one for one in uploads if one.brick):
         yield 'set $above_uploads "";'
+        yield "if ($top_htaccess = guarded) { set $above_uploads /.htaccess; }"
         for url in one.folder.above:
             yield f"if (-f $document_root{url}/.htaccess) {{ set $above_uploads /.htaccess; }}"
         yield from block(

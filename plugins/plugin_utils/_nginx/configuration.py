@@ -181,9 +181,9 @@ class Builder:
         if raw and (served := self.declared.values["applications"].get(site.name)):
             lines += applications.maintenance(served.application, self._headers(site))
         if raw and self._is_application(site):
-            lines += applications.htaccess(
-                [one.expression for one in self._left(site) if one != Left(EVERYTHING, site.pool)], self._uploads(site)
-            )
+            left = [one.expression for one in self._left(site) if one != Left(EVERYTHING, site.pool)]
+            application = self.declared.values["applications"][site.name].application
+            lines += applications.htaccess(application, left, self._uploads(site))
         if raw and (limited := self._with_logins(site)):
             lines += logins.of_server(limited, site.settings.raw, self.declared.values["raw"])
         if raw and self._cached(site):
@@ -261,7 +261,7 @@ class Builder:
         files = [*limits, *self._expires(settings.expires)]
         by_apache = [(one, self._by_apache(one, site, limits)) for one in self._left(site)]
         if site.pool:
-            guard = applications.BELOW_HTACCESS if self._is_application(site) else ""
+            guard = applications.BELOW_HTACCESS + applications.BELOW_TOP if self._is_application(site) else ""
             files.append(f"try_files {guard}$uri @pool;")
             passing = [*limits, *self._pages(site)]
         else:

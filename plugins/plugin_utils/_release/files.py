@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import codecs
 import posixpath
 import re
 import tarfile
@@ -54,6 +55,13 @@ class Files:
             return ""
         with file.open("rb") as content:
             return content.read(_LARGEST).decode("utf-8-sig", errors="replace")
+
+    def has_mark(self, path: str) -> bool:
+        """Tell whether the source's file begins with a byte order mark, which its text lacks."""
+        if path in self.application.files or not (file := self._file(path)):
+            return False
+        with file.open("rb") as content:
+            return content.read(3) == codecs.BOM_UTF8
 
     def _file(self, path: str) -> Path | None:
         try:

@@ -9,7 +9,10 @@ import re
 from collections.abc import Iterator
 
 from ...module_utils._application.model import ReleaseError, is_below
+from ...module_utils._htaccess import top
+from ...module_utils._htaccess.denials import ALL, denials
 from ...module_utils._htaccess.dumps import DUMPS
+from .._application import derived
 from . import wordpress
 from .files import Files, Finding, is_filler, listed, shown
 
@@ -31,7 +34,7 @@ _CODE = re.compile(r"wp-(admin|includes)/|wp-content/(plugins|mu-plugins|themes|
 
 def notes(files: Files, php: str, *, first: bool, check: bool) -> tuple[str, ...]:
     """Raise ReleaseError for what certainly breaks. Doubts are told for a ``first`` release, and in check mode."""
-    found = [*_user_ini(files, first), *_htaccess(files), *_composer(files, php), *_backups(files)]
+    found = [*_user_ini(files, first), *_htaccess(files), *_denials(files), *_composer(files, php), *_backups(files)]
     if wordpress.is_in(files):
         found += wordpress.findings(files)
     if certain := [one.words for one in found if one.certain]:
@@ -101,6 +104,43 @@ def _htaccess(files: Files) -> Iterator[Finding]:
                 f"{path} has {key} {shown(script)}, which PHP-FPM does not read: that script will not run. "
                 f"Move the setting to {files.root}.user.ini. {_remedy(files, script)}"
             )
+
+
+def _denials(files: Files) -> Iterator[Finding]:
+    """What the .htaccess at the top keeps from strangers must stay closed."""
+    application, path = files.application, f"{files.root}.htaccess"
+    if "/" in application.settled:
+        return
+    text = files.text(path)
+    for error in top.errors("\ufeff" * files.has_mark(path) + text):
+        yield Finding(f"{path} {shown(error)}. Correct that, or remove it.", certain=True)
+    if sections := top.conditional(text):
+        yield Finding(
+            f"{path} denies access inside {listed(sections, 3)}, which is not applied. Write private or access in its "
+            "place, or allow_override: All of its virtual host.",
+            certain=True,
+        )
+    for file in top.password_files(text):
+        inside = is_below(file, application.current) and files.has(file[len(application.current) :].lstrip("/"))
+        if not inside and (not _OF_SERVERS.match(file) or is_below(file, application.current)):
+            yield Finding(
+                f"{path} takes passwords from {shown(file)}, which the servers do not have: nobody could log in. "
+                "Remove those lines, and write the users in access.",
+                certain=True,
+            )
+    folders = [name.removesuffix(".htaccess") for name in files.served if name.endswith("/.htaccess")]
+    closed = tuple(one for one in folders if denials(files.text(f"{files.root}{one}.htaccess")) == {ALL})
+    declared = [name.removeprefix(files.root) for name in application.files if application.is_public(name)]
+    urls = [f"/{name}" for name in (*files.served, *declared) if not name.startswith(closed)]
+    written = [*application.shared, *application.local, *application.symlinks]
+    uploads = [f"/{one.removeprefix(files.root)}" for one in written if application.is_public(one)]
+    settled = [*derived.private(application), *derived.guarded(application, []), *application.published]
+    if found := top.unfollowed(text, urls, uploads, [*settled, *application.settled]):
+        yield Finding(
+            f"{path} has rules that are not applied: {listed(found.values(), 3)}. Anybody would get paths such as "
+            f"{listed(found)}. {top.REMEDY}",
+            certain=True,
+        )
 
 
 def _composer(files: Files, php: str) -> Iterator[Finding]:

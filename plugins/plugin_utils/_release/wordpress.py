@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterator
 
 from ...module_utils._application.model import HOMES, is_below
-from ...module_utils._htaccess.denials import ALL, SCRIPTS, SOME, denials
+from ...module_utils._htaccess.guards import REFUSES
 from .files import Files, Finding, is_filler, listed, shown
 
 # Strings come first, so that the slashes of an address are no comment.
@@ -53,6 +53,7 @@ _RULE = re.compile(r"(?i)(rewriterule|redirect\w*) ")
 _NETWORK_RULE = re.compile(
     r"(?i)rewriterule \S*(\(wp-\(content\|admin\|includes\)|wp-admin\$ |\(\.\*\\\.php\)\$ \$[12] )"
 )
+_REFUSING_RULE = re.compile(rf"(?i)rewriterule{REFUSES}|redirect\w* (4\d\d|gone)")
 _OWN_RULE = re.compile(r"(?i)rewriterule (\S+ -( |$)(?!\S*[\[,](f|g|r=4)\w*[],])|(\.|\^|\.\*) \S*index\.php( \[l\])?$)")
 
 
@@ -210,19 +211,14 @@ def _lines(files: Files) -> list[str]:
 def _htaccess(files: Files) -> Iterator[Finding]:
     """All are doubts: the virtual host may apply the file."""
     path, lines = f"{files.root}.htaccess", _lines(files)
-    rules = [
-        line for line in lines if _RULE.match(line) and not _OWN_RULE.match(line) and not _NETWORK_RULE.match(line)
-    ]
+    # Those that refuse are followed, or stop the release.
+    known = (_OWN_RULE, _NETWORK_RULE, _REFUSING_RULE)
+    rules = [line for line in lines if _RULE.match(line) and not any(one.match(line) for one in known)]
     if rules:
         yield Finding(
             f"{path} has rules beyond WordPress' own, which have no effect: "
             f"{listed((' '.join(rule.split()[:3]) for rule in rules), 3)}. "
             "Write those that you need in rewrites, or set allow_override: All of its virtual host.",
-            doubt=True,
-        )
-    if "/" not in files.application.htaccess and denials(files.text(path)) & {ALL, SOME, SCRIPTS}:
-        yield Finding(
-            f"{path} denies access, which has no effect. Write private or access, or htaccess: [/] to apply it.",
             doubt=True,
         )
     settings = [found[2] for line in lines if (found := re.match(r"(?i)php_(admin_)?(?:value|flag) (\S+)", line))]

@@ -69,6 +69,12 @@ argument_specs:
       - Searches document roots and aliases for up to 10 seconds, and changes nothing. Each warning names the open paths
         and the setting that closes them. It also names links to folders in which PHP can write scripts that would run.
     options: {}
+  closing:
+    short_description: Say which files of applications this version of the role will close
+    version_added: 0.7.0
+    description:
+      - Changes nothing. Fails if the C(.htaccess) at the top of an application would close its whole site.
+    options: {}
   uninstall:
     short_description: Uninstall Apache and restore the previous state
     version_added: 0.3.0

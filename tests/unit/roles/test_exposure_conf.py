@@ -377,9 +377,11 @@ ALL = {"allow_override": "All"}
         ({"name": "app"}, None, "/files", "link", ""),
         ({"name": "app", **ALL}, None, "/files", "link", "no_php: ["),
         ({"name": "app"}, None, "/up/x", "all", ""),
-        ({"name": "app"}, None, "/up", "rewrites", "Open: /up."),
-        ({"name": "app"}, None, "/up", "forbids", "have no effect where PHP can write. Open: /up."),
-        ({"name": "app", **ALL}, None, "/up", "rewrites", "Or write {no_php: []}"),
+        ({"name": "app"}, None, "/up", "rewrites", ""),
+        ({"name": "app"}, None, "/up", "forbids", ""),
+        ({"name": "app", **ALL}, None, "/up", "rewrites", ""),
+        ({"name": "app"}, None, "", "some", ""),
+        ({"name": "app"}, None, "", "unfollowed", "at its top have no effect."),
         ({"name": "app", "no_php": [], **ALL}, None, "/up", "forbids", ""),
     ],
 )
@@ -391,20 +393,12 @@ def test_advice(keys: dict[str, Any], nginx_files: list[str] | None, url: str, k
     assert words in told if words else not told
 
 
-@pytest.mark.parametrize(
-    ("override", "kind", "words"),
-    [
-        ("None", "some", ""),
-        ("None", "rewrites", "allow_override: All"),
-        ("None", "forbids", "allow_override: All"),
-        ("All", "forbids", ""),
-    ],
-)
-def test_advice_for_a_folder_of_htaccess(override: str, kind: str, words: str) -> None:
+@pytest.mark.parametrize("override", ["None", "All"])
+@pytest.mark.parametrize("kind", ["some", "rewrites", "forbids"])
+def test_no_advice_for_a_folder_of_htaccess(override: str, kind: str) -> None:
     [host] = hosts.read({"virtual_hosts": [{"name": "app", "allow_override": override}], "applications": ["app"]})[0]
     site = Site(asdict(hosts.with_htaccess(host, ["/lib"])), [], [])
-    told = "".join(map(str, site.advice([Found("app", "/lib/a", kind)])))
-    assert words in told if words else not told
+    assert not list(site.advice([Found("app", "/lib/a", kind)]))
 
 
 @pytest.mark.parametrize(("private", "warned"), [("/core/*/*.php", False), ("/core", True)])

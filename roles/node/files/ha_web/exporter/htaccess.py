@@ -31,7 +31,8 @@ def main(settings: str, textfile: str) -> None:
     samples = [(advice._asdict(), 1) for site in sites for advice in site.advice(told)]
     figures = metric("ha_web_htaccess_finding", "gauge", "An .htaccess that does not work as it says.", samples)
     figures += metric(_CUT_SHORT, "gauge", "The last searches that have not come to an end.", [({}, in_a_row)])
-    replace(textfile, figures, durable=False)
+    # It names the folders of all sites.
+    replace(textfile, figures, 0o640, durable=False)
 
 
 def _cut_short(textfile: str) -> int:

@@ -39,9 +39,10 @@ _FOR_SCRIPTS = re.compile(
     rf"""(?im)^[ \t]*<files(match)? +(~ +)?["']?(\(\?i\))?(\*|(\^?\.[*+])?\\(?=\S*\$))\."""
     rf"""({_SCRIPT}|\((\?i?:)?{_SCRIPT}(\|{_SCRIPT})*\))\$?["']? *>(\s*(?:(?!</files)\S))*\s*</files"""
 )
-# Access rules, and rewrite rules that refuse, redirect, or lead to a script.
+# Access rules, redirects, and rewrite rules that ask for the visitor, refuse, redirect, or lead to a script.
 _PROTECTS = re.compile(
-    r"(?im)\\\r?$|^[ \t]*[\"']?(require|deny|allow|order|auth"
+    r"(?im)\\\r?$|^[ \t]*[\"']?(require|deny|allow|order|auth|redirect"
+    r"|rewritecond[ \t]+(\S*(cookie|remote_|authorization)|expr)|rewriterule.*(log|sign)[_-]?(in|on)"
     r"|rewriterule[ \t]+\S+[ \t]+(\S*\.php|\S*://|.*[\[,][ \t]*(f|forbidden|g|gone|r|redirect)\b))"
 )
 
