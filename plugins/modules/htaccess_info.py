@@ -32,7 +32,7 @@ options:
     type: list
     elements: str
   closing:
-    description: Warns instead of what the applications still serve and Apache will refuse. Fails if that is a whole site.
+    description: Lists what the applications still serve and Apache will refuse. Fails if that is a whole site.
     type: bool
     default: false
     version_added: 0.7.0

@@ -328,6 +328,24 @@ class TestWithoutOverride(Served):
         assert ask("closed", "/images/members/file.txt")[0] == 403
         assert self.search(module, "closed") == []
 
+    def test_upgrade_is_told_what_closes(self, module: Module, put: Put) -> None:
+        for name in ("old.tar", "customers.csv", "staff/a.txt", "lib/a.txt", "lib/b.css", "manual.zip"):
+            put(WIKI / name, "a file")
+        put(WIKI / ".htaccess", f"<Files customers.csv>\n{DENIED}\n</Files>\nRewriteRule ^staff/ - [F]")
+        put(WIKI / "lib/.htaccess", "RedirectMatch 404 \\.txt$")
+        put(WIKI / "images/.htaccess", GUARDS[3])
+        files, uploads = self.search(module, "wiki", closing=True)
+        assert "are refused /customers.csv, /old.tar, /lib/a.txt, /staff/a.txt. " in files
+        assert uploads.endswith("guard in /images.")
+
+    @pytest.mark.parametrize("text", ["Require valid-user", "Require group staff", "\ufeff<IfModule a>\n</IfModule>"])
+    def test_upgrade_stops_before_a_whole_site_closes(self, module: Module, put: Put, text: str) -> None:
+        put(WIKI / ".htaccess", text)
+        hosts = json.loads((FILES / "exposure-search.json").read_text())["virtual_hosts"]
+        result = module("htaccess_info", virtual_hosts=[one for one in hosts if one["in_release"]], closing=True)
+        assert result["msg"].startswith('Application "wiki": the .htaccess at its top ')
+        assert ask("wiki", "/")[0] != 200
+
     def test_nobody_is_a_proxy_by_default(self) -> None:
         write(WIKI / "told.php", "<?php header('Told: ' . implode(' ', array_keys(getallheaders(), 'forged')));")
         forged = dict.fromkeys(("X-Forwarded-Host", "Forwarded", "Client-IP", "X-Other"), "forged")

@@ -50,7 +50,8 @@ INTRICATE = [
 ]
 WHOLE = ["Require all denied", "Order deny,allow\nDeny from all", f"Require ip {FRIEND}", PASSWORD]
 FRONT = "RewriteCond %{REQUEST_FILENAME} !-f\nRewriteCond %{REQUEST_FILENAME} !-d\nRewriteRule . /index.php [L]\n"
-SHUT = "<IfModule mod_authz_core.c>\nRequire all denied\n</IfModule>\n<IfModule !mod_authz_core.c>\nDeny from all\n</IfModule>"
+SHUT = "<IfModule mod_authz_core.c>\nRequire all denied\n</IfModule>\n"
+SHUT += "<IfModule !mod_authz_core.c>\nDeny from all\n</IfModule>"
 # The kinds of rules that applications and their plugins for security and caching bring.
 USUAL = [
     "RewriteRule .* - [E=HTTP_AUTHORIZATION:%{HTTP:Authorization}]\nRewriteRule ^index\\.php$ - [L]\n" + FRONT,
@@ -65,13 +66,13 @@ USUAL = [
     "RewriteRule ^wp-admin/includes/ - [F]\nRewriteRule !^wp-includes/ - [S=1]\n"
     "RewriteRule ^wp-includes/[^/]+\\.php$ - [F]\nRewriteRule (^|.*/)\\.(git|svn)/.* - [F]",
     "RewriteRule ^content/up/.*\\.(?:php[1-7]?|pht|phtml?)\\.?$ - [NC,F]\nRewriteRule \\.pl$|\\.cgi$ - [NC,F]",
-    "RewriteCond %{HTTP_USER_AGENT} (crawler|scanner) [NC,OR]\nRewriteCond %{QUERY_STRING} \\.\\./\nRewriteRule .* - [F]",
+    "RewriteCond %{HTTP_USER_AGENT} (crawl|scan) [NC,OR]\nRewriteCond %{QUERY_STRING} \\.\\./\nRewriteRule .* - [F]",
     "RewriteCond %{REQUEST_METHOD} ^(TRACE|TRACK)\nRewriteRule .* - [F]\nRedirectMatch 404 /\\..*$",
     "RewriteCond %{HTTP_REFERER} !^$\nRewriteCond %{HTTP_REFERER} !blog\\.test\nRewriteRule \\.(jpg|pdf)$ - [F]",
     "RewriteCond %{REMOTE_ADDR} ^192\\.0\\.2\\.1$\nRewriteRule ^ - [F]",
     "RewriteCond %{HTTPS} off\nRewriteRule ^ https://%{HTTP_HOST}%{REQUEST_URI} [R,L]\nRedirect 301 / https://old.test/",
     "RewriteCond %{REQUEST_METHOD} GET\nRewriteCond %{HTTP:Cookie} !logged_in\n"
-    "RewriteCond %{DOCUMENT_ROOT}/cache/%{REQUEST_URI}/index.html -f\nRewriteRule .* /cache/%{REQUEST_URI}/index.html [L]",
+    "RewriteCond %{DOCUMENT_ROOT}/cache/%{REQUEST_URI}/index.html -f\nRewriteRule .* /cache/$0/index.html [L]",
     "RewriteCond %{HTTP_ACCEPT} webp\nRewriteCond %{REQUEST_FILENAME} -f\nRewriteRule \\.jpg$ /convert.php [L]",
     "php_value memory_limit 1G\nOptions All -Indexes\nAddHandler application/x-httpd-php74 .php\nExpiresActive On",
 ]

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""nginx cannot read an .htaccess. A mark in the release tells it that the one at the top concerns files it would serve."""
+"""nginx cannot read an .htaccess. A mark tells it that the one at a release's top concerns files it would serve."""
 
 from __future__ import annotations
 

@@ -89,9 +89,8 @@ class Site:
             return "no_php" if self._runs_uploads(url) else ""
         if self._is_settled(target) or (kind == SCRIPTS and not self._runs_scripts(url)):
             return ""
-        if kind == OF_DRUPAL and not url and any(path.endswith("*.php") for path in self._access):
-            return ""
-        if kind != OF_DRUPAL and self._is_followed(url):
+        has_patterns = not url and any(path.endswith("*.php") for path in self._access)
+        if has_patterns if kind == OF_DRUPAL else self._is_followed(url):
             return ""
         if kind in (FORBIDS, OF_DRUPAL, REWRITES):
             return self._remedy_of_rules(found)

@@ -84,7 +84,7 @@ def errors(text: str) -> Iterator[str]:
 
 
 def conditional(text: str) -> list[str]:
-    """Return the sections <If> that keep strangers out. Applied, such a section could open what the inventory closes."""
+    """Return the sections <If> that keep strangers out. Applied, one could open what the inventory closes."""
     found = [
         one
         for sections, line in _directives(text)

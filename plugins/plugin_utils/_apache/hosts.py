@@ -61,7 +61,7 @@ class VirtualHost:
     htaccess has those that the application names for that; nginx serves none of their files.
     With in_release, that holds for each folder below the document root too. cached has the folders whose
     files nginx may cache, each with the folders above it. private_files has the patterns of files that nobody gets.
-    settled has the paths for which the inventory says who gets in. Where the file guarded_mark exists, nginx caches none.
+    settled has the paths for which the inventory says who gets in. While guarded_mark exists, nginx caches no file.
     """
 
     name: str

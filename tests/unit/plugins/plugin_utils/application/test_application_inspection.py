@@ -139,8 +139,6 @@ def test_stock_wordpress_has_no_note(keys: dict[str, Any]) -> None:
         ("wp-content/invoices/1.pdf", "", "cannot write in wp-content/invoices."),
         ("wp-content/plugins/wp-rocket/a.php", "", "cannot write in wp-content/wp-rocket-config."),
         (".htaccess", f"redirect  301 /old /new\r\n{RULES}", "no effect: redirect 301 /old."),
-        (".htaccess", f"RewriteRule ^secret - [F,L]\n{RULES}", "no effect: RewriteRule ^secret -."),
-        (".htaccess", "<Files xmlrpc.php>\nDeny from all\n</Files>", "denies access, which has no effect"),
         (".htaccess", "php_value memory_limit 1G\nphp_flag log_errors on", "sets memory_limit, log_errors,"),
         (".htaccess", "AddHandler application/x-httpd-ea-php74 .php", "chooses a PHP of the old host"),
     ],
@@ -183,3 +181,63 @@ def test_closed_site_is_refused() -> None:
 def test_doubts_are_not_repeated_with_each_release() -> None:
     assert not notes({**STOCK, "wp-content/db.php": "<?php"}, LATER, **KIND)
     assert "db.php" in notes({}, LATER._replace(check=True), **KIND)
+
+
+PRIVATE = {**STOCK, "wp-login.php": "<?php", "staff/list.csv": "", "wp-content/plugins/shop/data/orders.csv": ""}
+STRANGERS = "RewriteCond %{REMOTE_ADDR} !^192\\.0\\.2\\.1$\n"
+
+
+@pytest.mark.parametrize("target", [FIRST, LATER])
+@pytest.mark.parametrize(
+    ("rules", "path"),
+    [
+        ("RewriteRule ^sta+ff/ - [F]", "/staff/list.csv"),
+        ("RedirectMatch 404 (?i)/STAFF/", "/staff/list.csv"),
+        ("RewriteRule ^staff/\\h* - [F]", "/staff/list.csv"),
+        (STRANGERS + "RewriteRule ^wp-login\\.php$ - [F]", "/wp-login.php"),
+        (STRANGERS + "RewriteRule ^intranet - [F]", "/intranet"),
+        ("RewriteRule ^wp-content/plugins/shop/(data|logs)/ - [F]", "/wp-content/plugins/shop/data/orders.csv"),
+        ("RewriteRule ^wp-content/uploads/paid/[0-9a-z]+ /index.php [L]", "/wp-content/uploads/paid"),
+    ],
+)
+def test_rule_that_is_not_followed_stops_the_release(rules: str, path: str, target: Target) -> None:
+    source = {**PRIVATE, ".htaccess": f"{rules}\n{RULES}", "wp-content/plugins/shop/.htaccess": ""}
+    with pytest.raises(ReleaseError, match="has rules that are not applied") as caught:
+        notes(source, target, **KIND)
+    assert path in str(caught.value) or "\\h" in rules
+    if "\\h" not in rules:
+        assert "not applied" not in notes(source, target, **KIND, private=[path])
+    assert "not applied" not in notes(source, target, **KIND, published=["/"])
+
+
+@pytest.mark.parametrize(
+    ("text", "words"),
+    [
+        ("\ufeff<Files a.csv>\r\nDeny from all\r\n</Files>", "byte order mark"),
+        ("\ufeffRequire all denied", "byte order mark"),
+        ("<Files a.csv>\nDeny from all", "section without its end"),
+        ("Require group staff", '"Require group staff", which Apache does not know'),
+        ("AuthType Basic\nAuthUserFile /home/me/.htpasswd\nRequire valid-user", "nobody could log in"),
+        (f"AuthUserFile {CURRENT}/.htpasswd", "nobody could log in"),
+        ('<If "%{REQUEST_URI} =~ /staff/">\nRequire all denied\n</If>', "denies access inside <If"),
+    ],
+)
+def test_denial_that_apache_would_fail_at_stops_the_release(text: str, words: str) -> None:
+    with pytest.raises(ReleaseError, match="would not work") as caught:
+        notes({".htaccess": text})
+    assert words in str(caught.value)
+
+
+@pytest.mark.parametrize(
+    "rules",
+    [
+        "\ufeff# Ours\r\n<Files list.csv>\r\nDeny from all\r\n</Files>",
+        "RewriteRule ^staff/ - [F,L]\nRedirect gone /old",
+        "RewriteRule ^wp-includes/[^/]+\\.php$ - [F]\nRewriteRule ^wp-content/plugins/.*\\.ph(p|tml)$ - [F]",
+        "<Files *.csv>\nRequire all denied\n</Files>\nRewriteRule ^sta+ff/ - [F]",
+        "RewriteCond %{HTTP_USER_AGENT} ^$ [OR]\nRewriteCond %{REQUEST_METHOD} TRACE\nRewriteRule .* - [F]",
+    ],
+)
+def test_nothing_is_said_of_what_is_closed(rules: str) -> None:
+    behind = dict.fromkeys(("old.tar.gz", "error_log", "adminer.php"), "")
+    assert not notes({**PRIVATE, **behind, ".htaccess": f"{rules}\n{RULES}"}, **KIND)

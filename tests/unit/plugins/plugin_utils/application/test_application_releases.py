@@ -670,3 +670,16 @@ WHOLE = "<html>a page</HTML>\n"
 )
 def test_what_is_wrong_with_a_page(new: php.Answer, former: php.Answer, fault: str) -> None:
     assert php.fault(new, lambda: former) == fault
+
+
+def test_release_is_marked_while_its_htaccess_concerns_what_nginx_serves(servers: Servers) -> None:
+    marks = [Path(servers.application(host).current, ".ha-web-guarded") for host in "ab"]
+    for name, marked in (("*.jpg", True), ("*.sql", False)):
+        (servers.source / ".htaccess").write_text(f"<Files {name}>\nRequire all denied\n</Files>")
+        servers.deploy("new")
+        assert [one.exists() for one in marks] == [marked] * 2
+    servers.deploy("former")
+    # As a release of an earlier version.
+    marks[0].unlink()
+    assert servers.deploy("same")["working"] == ["a"]
+    assert [one.exists() for one in marks] == [True] * 2
