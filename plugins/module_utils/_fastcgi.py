@@ -25,6 +25,8 @@ class FastCgiError(Exception):
 def ask(endpoint: str, parameters: Mapping[str, str], timeout: float = 10.0) -> tuple[int, str]:
     """Run a script in a pool that listens at ``endpoint``, a path or ``host:port``; return the status and the body.
 
+    Of a redirect it returns the target in place of the body.
+
     No more than ``LONGEST`` bytes are read: a script may print in a loop. Its body then breaks off.
 
     Raises:
@@ -40,11 +42,12 @@ def ask(endpoint: str, parameters: Mapping[str, str], timeout: float = 10.0) -> 
     head, separator, body = output.partition(b"\r\n\r\n")
     if not separator:
         raise FastCgiError(f"{endpoint}: no answer. {errors[-2000:].decode(errors='replace').strip()}".strip())
-    headers = dict(line.lower().partition(b":")[::2] for line in head.split(b"\r\n"))
+    headers = {name.lower(): value for name, _colon, value in (one.partition(b":") for one in head.split(b"\r\n"))}
     status = headers.get(b"status", b"200").strip()[:3]
     if not status.isdigit():
         raise FastCgiError(f"{endpoint}: no answer of PHP: {head[:200].decode(errors='replace')}")
-    return int(status), body.decode(errors="replace")
+    text = headers.get(b"location", body).strip() if status.startswith(b"3") else body
+    return int(status), text.decode(errors="replace")
 
 
 def request(parameters: Mapping[str, str]) -> bytes:

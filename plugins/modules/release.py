@@ -19,13 +19,14 @@ options:
     description:
       - V(look) reads the server's releases. V(prepare) unpacks a release, V(warm) tries it, V(hold) holds requests,
         V(once) runs its command, V(switch) schedules the switch, and V(finish) waits for it and cleans up.
+      - V(try) tries what the inventory changes in the live release, in a twin of it.
       - Before the switch, V(abort) leaves all as it was.
       - V(fetch) brings the archive of a server that has it to the controller.
       - V(secret) returns the application's secret, or a new one. Its task needs C(no_log).
       - Where folders move, V(begin) checks and records that, and V(copy) copies their files.
       - After a server's reload, V(settle) removes what is no longer declared. V(close) ends a run of all servers.
     type: str
-    choices: [look, fetch, secret, begin, copy, prepare, warm, hold, once, switch, finish, abort, settle, close]
+    choices: [look, fetch, secret, begin, copy, try, prepare, warm, hold, once, switch, finish, abort, settle, close]
     required: true
   applications: {description: As JSON from P(lvs.ha_web.role#lookup)., type: str, required: true}
   declared: {description: The names of all declared applications., type: list, elements: str, default: []}
@@ -82,7 +83,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._application.model impo
 )
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.node import Node, undeclared
 
-OF_A_PLAN = ["fetch", "secret", "begin", "copy", "prepare", "warm", "hold", "once", "switch", "finish", "abort"]
+OF_A_PLAN = ["fetch", "secret", "begin", "copy", "try", "prepare", "warm", "hold", "once", "switch", "finish", "abort"]
 STEPS = ["look", *OF_A_PLAN, "settle", "close"]
 
 
@@ -100,6 +101,8 @@ def take(application: Application, given: Mapping[str, Any]) -> dict[str, Any]:
         return {"changed": node.folders.begin([Move(**one) for one in plan["moves"]])}
     elif step == "copy":
         return {"changed": node.folders.copy() > 0}
+    elif step == "try":
+        node.try_changes(plan, given["secret"])
     elif step == "prepare":
         node.prepare(plan, given["archive"], given["leads"], given["secret"])
     elif step == "warm":

@@ -47,6 +47,7 @@ from . import (
     php,
     secret,
     store,
+    trial,
     turn,
     wordpress,
 )
@@ -145,6 +146,24 @@ class Node:
     def claimant(self) -> str:
         """Return the run that has begun last."""
         return self._claim.read_text(encoding="utf-8") if self._claim.exists() else ""
+
+    def try_changes(self, plan: Plan, new_secret: str = "") -> None:
+        """Stop unless the live release would work with what the inventory now puts into it. Nothing there changes."""
+        self._refuse_others()
+        secret.keep(self._application.home, new_secret)
+        application = self._application = secret.filled(self._declared)
+        release, twin = self.serving(), f"{trial.PREFIX}{plan['run'][:8]}"
+        # prepare says what is missing.
+        if not (all(map(_is_there, application.mounts.values())) and trial.is_due(application, release)):
+            return
+        try:
+            trial.make(application, release, twin)
+            self._furnish(twin, seeds=True)
+            trial.judge(application, release, twin)
+        except ReleaseError as error:
+            raise ReleaseError(f"with the new files and settings, {error} {trial.REMEDY}") from None
+        finally:
+            self._tidy([one for one in self._releases() if not one.startswith(trial.PREFIX)], failed=twin)
 
     def prepare(self, plan: Plan, archive: str, leads: bool, new_secret: str = "") -> None:
         """Unpack a release beside the one that serves, or bring that one up to date.

@@ -60,6 +60,9 @@ class Overlay:
         wanted = self._wanted()
         return sorted({*self._outdated(wanted), *self._obsolete(wanted), *self._of_other_group(wanted)})
 
+    def changes_group(self) -> bool:
+        return bool(self._of_other_group(self._wanted()))
+
     def refuse_foreign(self) -> None:
         """Stop where a newly declared path would replace files that are neither shipped nor ours."""
         found = {

@@ -16,7 +16,7 @@ from .._fastcgi import FastCgiError, ask
 from .disk import run
 from .model import Application, ReleaseError
 
-# Its status, and its text if that is from PHP.
+# Its status, and its text or the target of its redirect, if that is from PHP.
 Answer = tuple[int, Optional[str]]
 _END = "</html>"
 # All pools have one cache. This pool runs no script of an application, and its workers keep what a request has set.

@@ -62,12 +62,18 @@ def derive(application: Application, release: str, former: str, *, made: Changes
     remove(new)
     run(["cp", "--archive", "--link", application.folder(former), str(new)])
     _clear(new, [*paths, PAGES, CHANGES])
-    _extract(files, new)
+    if files:
+        _extract(files, new)
     if made.paths:
         replace(str(new / CHANGES), json.dumps(made.plain()), 0o600)
     remove(Path(application.archive(release)))
     os.link(application.archive(former), application.archive(release))
     _finish(application, release, inherits=True, overlay_of=former)
+
+
+def clone(application: Application, release: str, former: str) -> None:
+    """Make a release that shares all files with the former one."""
+    derive(application, release, former, made=Changes(former, {}), paths=[], files="")
 
 
 def whole_archive(application: Application, release: str) -> str:

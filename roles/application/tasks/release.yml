@@ -28,6 +28,22 @@
       no_log: true
       when: __application_leads and __application_plan.secret_holder != ''
 
+    - name: Try new files and settings where no visitor sees them
+      lvs.ha_web.release:
+        step: try
+        secret: "{{ __application_leader['__application_secret'].secret | default('') }}"
+      register: __application_probed
+      changed_when: false
+      failed_when: false
+      when: inventory_hostname in __application_staying[:1]
+
+    - name: Fail if they would break the application
+      lvs.ha_web.fail:
+        msg: >-
+          {{ __application_plan.name }} serves as before. On {{ inventory_hostname }}, {{ __application_probed.msg }}
+      any_errors_fatal: true
+      when: __application_probed is not skipped and __application_probed.msg is defined
+
     - name: Unpack {{ __application_plan.release }}
       lvs.ha_web.release:
         step: prepare

@@ -23,6 +23,9 @@ __application_handed: "{{ __application_config.shares | selectattr('owner')
 __application_is_new: "{{ __application_plan.former not in ('', __application_plan.release) }}"
 __application_switches: "{{ inventory_hostname in __application_plan.switching and not ansible_check_mode }}"
 __application_warms: "{{ __application_switches and not __application_plan.install }}"
+# Those whose live release changes in place.
+__application_staying: "{{ __application_hosts | select('in', __application_plan.working)
+  | reject('in', __application_plan.switching) }}"
 __application_switching: "{{ __application_hosts | select('in', __application_plan.switching) }}"
 
 # The results of its steps. Tasks ignore a failure so that all servers can abort; only a failure has a message.

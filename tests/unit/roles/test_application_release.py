@@ -26,7 +26,7 @@ def test_the_same_failure_is_reported_once() -> None:
     prepared = [{"host": "a", "msg": "full"}, {"host": "b"}, {"host": "c", "msg": "full"}, {"msg": "lost"}]
     warm = {"trials": [SKIPPED], "warm_ups": [SKIPPED]}
     failed = value("failed", preparations=prepared, **warm, holds=[{**SKIPPED, "msg": "not asked"}], once=SKIPPED)
-    (task,) = (one for one in load("tasks/release.yml")[1]["block"] if "lvs.ha_web.fail" in one)
+    *_earlier, task = (one for one in load("tasks/release.yml")[1]["block"] if "lvs.ha_web.fail" in one)
     variables = {"__application_plan": {"name": "shop", "release": "two"}, "__application_problems": failed}
     message = Templar(DataLoader(), variables).template(task["lvs.ha_web.fail"]["msg"])
     assert message == "shop: no server was switched to two.\nOn a, c: full\nOn a server: lost"

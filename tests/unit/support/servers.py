@@ -94,6 +94,8 @@ class Servers:
         nodes = list(map(self.node, made["switching"]))
         told = made["secret_holder"] and (secret.tell(str(self.home(made["secret_holder"]))) or secret.generate())
         try:
+            for host in [one for one in made["working"] if one not in made["switching"]][:1]:
+                self.node(host).try_changes(made, told)
             for host in made["working"]:
                 self.node(host).prepare(made, archive if host in made["lacking"] else "", host == "a", told)
             for node in nodes:
