@@ -269,6 +269,25 @@ def test_whole_site_comes_back_on_bare_hosts(site: Site) -> None:
     assert "Made the backup" in cluster.run("host3", "ha-web-backup backup")
 
 
+def test_copy_does_not_act_until_it_succeeds(site: Site) -> None:
+    cluster, home = site.cluster, "/srv/applications/blog"
+    listing, secret = "find /vault -type f | sort", cluster.run("host1", f"cat {home}/secret")
+    kind = f"""cd {home}/current && php -r 'require "wp-load.php"; echo wp_get_environment_type();'"""
+    site.run("backup_restore", restore_site=True, restore_as="copy", restore_overwrite=True)
+    stored = cluster.run("client", listing)
+    for host in HOSTS:
+        assert cluster.run(host, f"cat {home}/secret") != secret
+        assert cluster.run(host, f"ls /etc/ha-web-backup; {kind}") == "staging"
+    assert "this cluster is a copy" in site.fails("host2", "backup")
+    site.monitor.wait_until("tasks that are off", lambda seen: {one["state"] for one in seen["tasks"]} == {"off"}, 120)
+    assert cluster.run("client", listing) == stored
+
+    site.run("site", restore_as="successor")
+    assert [cluster.run(host, f"cat {home}/secret; {kind}") for host in HOSTS] == [f"{secret}production"] * 3
+    site.editor_returns()
+    assert "Made the backup" in cluster.run("host3", "ha-web-backup backup")
+
+
 def test_removal_leaves_the_repository(site: Site) -> None:
     listing = "find /vault -type f | sort"
     before = site.cluster.run("client", listing)
