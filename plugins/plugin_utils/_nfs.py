@@ -22,7 +22,7 @@ _TYPES = {
 # The users that these packages leave behind.
 _USERS = {"glusterfs": "gluster", "ceph": "ceph"}
 _CEPH_V2_PORT = 3300
-_WATCHED = ("name", "path", "unit", "servers", "port", "distributed", "replicated")
+_WATCHED = ("name", "path", "unit", "servers", "port", "distributed", "replicated", "uid")
 
 
 def configure(
@@ -36,11 +36,12 @@ def configure(
 ) -> dict[str, Any]:
     """``exported`` and ``units`` are results of nfs_info; ``batch`` and ``play_hosts`` are hosts of the play."""
     mounts = role["mounts"] or []
+    uids = {one["name"]: one.get("uid", 0) for one in role.topology.get("shares", ())}
     return {
         "errors": "",
         "away_files": share_away(""),
         "unhealthy_file": STORAGE_UNHEALTHY,
-        **client(mounts),
+        **client([{**one, "uid": uids.get(one["name"], 0)} for one in mounts]),
         "former": former_exports(exported, role["exports"], role["root"]) if exported else [],
         "obsolete": obsolete_units(units, [one["unit"] for one in mounts], unmount_later),
         "moves": moves(role.hostvars, role.host, batch, mounts) if batch else {},
@@ -72,6 +73,7 @@ def _whole(mount: Mapping[str, Any]) -> dict[str, Any]:
     return {
         **mount,
         "type": kind,
+        "uid": mount.get("uid", 0),
         "external": bool(mount.get("external")),
         "replicated": bool(mount.get("replicated")),
         "distributed": not kind.startswith("nfs"),

@@ -135,6 +135,6 @@ class Role(Mapping[str, Any]):
 
     def _users_of_pools(self) -> list[str]:
         """The topology has given the shares their owners by this, so it decides."""
-        if known := self.topology.get("applications"):
-            return [name for name, one in known.items() if one.get("user_of_pool")]
+        if self.topology.get("applications"):
+            return list(self.topology.get("users_of_pools", ()))
         return users.of_their_pools(self.variable("apache_virtual_hosts"), self.variable("php_pools"))

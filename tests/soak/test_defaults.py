@@ -121,6 +121,7 @@ def test_nothing_on_a_host_shows_an_application_to_another(site):
 def test_a_share_with_the_wrong_owner_is_a_finding_and_is_repaired(site):
     cluster, paid = site.cluster, f"{MOUNT}/paid/book.pdf"
     cluster.run("host1", f"mkdir {MOUNT}/paid && echo paid >{paid} && chown -R www-data: {MOUNT}")
+    status.wait_until(cluster, "host1", "the finding", lambda seen: "belongs to another user" in str(seen["faults"]))
     assert "belongs to another user than that of blog" in site.refused("audit")
     site.run()
     assert [succeeds(cluster, user, f"cat {paid}") for user in ("app-blog", "www-data")] == [True, False]

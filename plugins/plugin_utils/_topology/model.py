@@ -555,6 +555,8 @@ class Share:
     server: str
     mount: str
     clients: list[str]
+    # Of the application's own user that it belongs to; else 0.
+    uid: int = 0
 
 
 @dataclass(frozen=True)
@@ -656,8 +658,6 @@ class Entrance:
     address: str
     port: int
     tls: bool
-    # Whether it runs as the user of a pool, and not as one of its own.
-    user_of_pool: bool = False
 
 
 @dataclass
@@ -738,6 +738,8 @@ class Topology:
     replicated_storage: ReplicatedStorage = field(default_factory=ReplicatedStorage)
     # Internal.
     applications: dict[str, Entrance] = field(default_factory=dict)
+    # Those that run as the user of a pool, and not as one of their own.
+    users_of_pools: list[str] = field(default_factory=list)
     scheduler: Scheduler = field(default_factory=Scheduler)
     backup: Backup = field(default_factory=Backup)
     overlay: Overlay = field(default_factory=Overlay)

@@ -118,6 +118,12 @@ groups:
         for: 15s
         labels: {severity: warning}
         annotations: *words
+      - alert: HaWebStorageOwner
+        expr: max without (text, remedy) (ha_web_finding{code="storage_owner"})
+        # A run that gives an application another user tells the watchers of it first.
+        for: 15m
+        labels: {severity: warning}
+        annotations: *words
       - alert: HaWebStorageGone
         expr: max without (text, remedy) (ha_web_finding{code="storage_gone"})
         for: 15s

@@ -28,7 +28,7 @@ def entrances(declared: Declaration, offered: Offered) -> Iterator[tuple[str, En
         names = sorted((name for name in site.server_names if name[0] != "~"), key=lambda name: "*" in name)
         host = names[0].replace("*", "www") if names else bracketed(address) or "localhost"
         url = f"{'https' if tls else 'http'}://{host}{'' if port == _USUAL_PORTS[tls] else f':{port}'}"
-        yield one.name, Entrance(one.url or url, address, port, tls, not one.uid)
+        yield one.name, Entrance(one.url or url, address, port, tls)
 
 
 def _ways(site: Site, with_tls: set[int], offered: Offered, web: Sequence[str]) -> Iterator[tuple[str, int, bool]]:

@@ -74,6 +74,7 @@ def derive(declared: Declaration, tiers: Sequence[OpenPorts]) -> Topology:
         tiers=list(TIERS.values()),
         groups=_groups(declared),
         applications=dict(entrances(declared, offered)),
+        users_of_pools=[one.name for one in declared.applications if not one.uid],
         overlay=declared.overlay,
     )
     # What a node must know follows from all the rest.

@@ -112,7 +112,8 @@ def open_ports(found: dict[str, Openings], declared: Declaration) -> None:
 
 
 def derive(topology: Topology, declared: Declaration) -> None:
-    topology.shares.extend(Share(share.name, share.server, share.mount, share.clients) for share in declared.shares)
+    uids = {one.share(path): one.uid for one in declared.applications for path in one.shared}
+    topology.shares.extend(Share(x.name, x.server, x.mount, x.clients, uids.get(x.name, 0)) for x in declared.shares)
     for name, node in topology.nodes.items():
         node.exports.extend(exports(declared, name))
         node.mounts.extend(mounts(declared, name))

@@ -47,7 +47,7 @@ _COMMANDS = {
     f"{_PLAYBOOK}switchover -e back=true": "standby",
     f"{_PLAYBOOK}undrain -e node={{node}}": "drained",
     f"{_PLAYBOOK}site": "certificate_ends certificate_ended tasks_outdated maintenance_differs releases_differ"
-    " updating snapshot",
+    " updating storage_owner snapshot",
 }
 COMMANDS = {code: command for command, codes in _COMMANDS.items() for code in codes.split()}
 

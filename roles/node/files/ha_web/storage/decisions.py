@@ -28,6 +28,8 @@ class Share(NamedTuple):
     replicated: bool
     # While it exists, nginx answers requests for the share's files with 503.
     away_file: str
+    # Of the application that it belongs to; else 0.
+    uid: int = 0
 
 
 class Policy(NamedTuple):

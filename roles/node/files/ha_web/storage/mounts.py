@@ -28,15 +28,16 @@ def mount_id(share: Share) -> bytes:
     return next((line.split()[0] for line in own if line.partition(b" - ")[2].startswith(_TYPES)), b"")
 
 
-def reach(share: Share) -> None:
-    """Ask its server, whatever is cached. This alone may wait for ever. Raises OSError."""
+def reach(share: Share) -> int:
+    """Ask its server, whatever is cached, and return its owner. This alone may wait for ever. Raises OSError."""
+    owner = os.stat(share.path).st_uid if share.replicated or share.uid else 0
     if share.replicated:
         # One brick would tell the file system's size; to enter a folder takes a quorum.
-        os.stat(share.path)
         os.chdir(share.path)
         os.chdir("/")
     else:
         os.statvfs(share.path)
+    return owner
 
 
 class Probe:

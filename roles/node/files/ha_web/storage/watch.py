@@ -11,9 +11,8 @@ import json
 import os
 import threading
 import time
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
-from functools import partial
 from typing import NoReturn
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import make_folder, replace
@@ -38,6 +37,8 @@ class Watcher(threading.Thread):
     def __init__(self, share: Share, policy: Policy, changed: threading.Event) -> None:
         super().__init__(daemon=True)
         self.share, self.state, self.settled = share, State(), False
+        # Whether it belongs to another user than that of its application.
+        self.foreign = False
         self._policy, self._changed = policy, changed
         self.asked_at = self._round_at = self._retry_at = self._client_until = time.monotonic()
 
@@ -49,7 +50,7 @@ class Watcher(threading.Thread):
         while True:
             if mount := mounts.mount_id(self.share):
                 # One for each mount: a late answer is that of the last.
-                probe = mounts.Probe(partial(mounts.reach, self.share))
+                probe = mounts.Probe(self._reach)
                 while mounts.mount_id(self.share) == mount:
                     self._check(probe, mount)
                     self._rest()
@@ -58,6 +59,9 @@ class Watcher(threading.Thread):
             else:
                 self._mount()
                 self._rest()
+
+    def _reach(self) -> None:
+        self.foreign = self.share.uid not in (mounts.reach(self.share), 0)
 
     def _check(self, probe: mounts.Probe, mount: bytes) -> None:
         share, seconds = self.share, self._policy.check_timeout
@@ -133,9 +137,11 @@ def publish_silence(since: Mapping[str, float]) -> None:
             os.unlink(STORAGE_SILENT)
 
 
-def metrics(states: Mapping[Share, State]) -> str:
+def metrics(states: Mapping[Share, State], foreign: Iterable[Share]) -> str:
     samples = [({"path": share.path}, int(state.there)) for share, state in states.items()]
     written = gauge("ha_web_storage_timestamp_seconds", "When this was written.", int(time.time()))
+    owned = [({"path": share.path}, 1) for share in foreign]
+    written += metric("ha_web_storage_foreign", "gauge", "A share that is not of its application's user.", owned)
     return f"{written}{metric('ha_web_storage_mounted', 'gauge', 'Whether a share is mounted and answers.', samples)}"
 
 
@@ -160,7 +166,7 @@ def main(path: str) -> NoReturn:
             if (words := decisions.summary(states)) != told:
                 print(f"<{5 if words == decisions.ALL_THERE else 4}>{words}", flush=True)
                 told = words
-            publish(f"{TEXTFILES}/ha_web_storage.prom", metrics(states))
+            publish(f"{TEXTFILES}/ha_web_storage.prom", metrics(states, (one.share for one in watchers if one.foreign)))
             systemd.ready(words)
         elif decisions.is_unhealthy(states, policy._replace(storage_counts=False)):
             mark(settings["unhealthy_file"], True)

@@ -15,7 +15,7 @@ from ..status.faults import left_behind
 _HARMLESS = (
     *("backup_", "proof_", "task", "worker_", "mail_", "webhook_", "heartbeat_failing", "htaccess_", "opcache_"),
     *("certificate_end", "certificate_missing", "certificate_not_renewed", "storage_filling", "undeclared"),
-    *("clock_wrong", "wordpress_"),
+    *("clock_wrong", "storage_owner", "wordpress_"),
 )
 # What follows from a host's being out of service.
 _OF_A_TURN = ("updating", "drained", "standby", "last_server")

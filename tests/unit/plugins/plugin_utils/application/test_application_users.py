@@ -43,7 +43,7 @@ def test_it_has_its_own_user_unless_the_inventory_gives_it_one(host, pools, own)
     variables = {"apache_virtual_hosts": [{"name": "shop", **host}], "php_pools": pools}
     variables["ha_web_applications"] = [{"name": "shop", "source": "x"}]
     assert [one.user for one in role("php", **variables).applications] == ["app-shop" if own else ""]
-    assert build(short(**variables)).applications["shop"].user_of_pool is not own
+    assert build(short(**variables)).users_of_pools == ([] if own else ["shop"])
 
 
 def test_names_that_fit_no_account_stay_apart() -> None:

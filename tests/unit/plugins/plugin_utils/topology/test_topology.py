@@ -347,6 +347,7 @@ def test_short_form_states_everything() -> None:
         "eaccelerator_peers": {},
         "replicated_storage": {"hosts": {}, "volumes": []},
         "applications": {},
+        "users_of_pools": [],
         "scheduler": {"version": "", "server": ""},
         "backup": {"declared": False, "databases": [], "shares": [], "on_share": False},
         "overlay": {

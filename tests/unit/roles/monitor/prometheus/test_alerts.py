@@ -51,6 +51,7 @@ ALERTS = {
     "last server": ["LastServer warning service=web", "BelowQuorum critical service=web"],
     "all drained": ["NoServer critical service=web"],
     "storage gone": [f"StorageGone critical {WEB2} path=/srv/www"],
+    "share of another user": ["StorageOwner warning path=/srv/www"],
     "director silent": [f"NodeDown critical {LVS2}"],
     "director dead": [f"NodeDown critical {LVS2}"],
     "exporter of the master dead": [f"NodeDown critical {LVS1}"],
@@ -80,6 +81,7 @@ DATABASE_ALERTS = {
     "lag": [f"DatabaseLag warning {DB2}"],
     "old figures": [f"Stale warning {DB2} unit=ha-web-database-watcher"],
 }
+LATER = {"share of another user": "16m"}
 STORAGE_ALERTS = {
     "a brick has ended": ["StorageDegraded warning"],
     "two are gone": ["StorageNoQuorum critical", "NodeDown critical node=store1 job=node instance=192.0.2.31:9100"],
@@ -152,7 +154,7 @@ def sample(alert: str) -> dict[str, object]:
 def test_what_fires(tmp_path: Path, name: str) -> None:
     cluster = configuration(tmp_path)
     cluster = replace(cluster, services=(replace(cluster.services[0], quorum=2),))
-    fires(tmp_path, cluster, {**well(), **FOUND[name][0]}, ALERTS[name])
+    fires(tmp_path, cluster, {**well(), **FOUND[name][0]}, ALERTS[name], LATER.get(name, "30s"))
 
 
 @pytest.mark.parametrize("name", DATABASE_ALERTS)
@@ -224,7 +226,7 @@ def fires(tmp_path: Path, cluster: Configuration, scrapes: Scrapes, alerts: list
     firing = 'sum without (alertstate, code) (ALERTS{alertstate="firing"})'
     test = {
         "interval": "10s",
-        "input_series": [{"series": one, "values": "1x3"} for one in (*series, 'up{node="web1", job="nginx"}')],
+        "input_series": [{"series": one, "values": "1x100"} for one in (*series, 'up{node="web1", job="nginx"}')],
         "promql_expr_test": [
             {"expr": firing, "eval_time": "10s"},
             {"expr": firing, "eval_time": after, "exp_samples": [sample(one) for one in alerts]},

@@ -154,6 +154,10 @@ FOUND: dict[str, tuple[Changes, list[str]]] = {
     ),
     "VIP held in an unknown state": (directors(MASTER.but(state="unknown"), BACKUP), ["c vip_without_master"]),
     "storage gone": ({("web2", "node"): seen(WEB.replace("} 1", "} 0"))}, ["c storage_gone"]),
+    "share of another user": (
+        {("web2", "node"): seen(f'{WEB}ha_web_storage_foreign{{path="/srv/www"}} 1\n')},
+        ["w storage_owner"],
+    ),
     "storage dead": ({("store1", "node"): DEAD}, ["c storage_down"]),
     "storage silent": ({("store1", "node"): SILENT}, ["w storage_unknown"]),
     "unit stopped": ({("store1", "node"): seen(unit("nfs-server", "stopped"))}, ["c unit_down"]),

@@ -59,7 +59,7 @@ _RULES: Mapping[str, Sequence[tuple[Callable[[Iterable[bool]], bool], Sequence[s
 }
 # A host in quarantine explains what is found of it alone, unless that is unrelated, and some of what it has a share in.
 _QUARANTINE = ("snapshots", "snapshot", "quarantined")
-_UNRELATED = (*_QUARANTINE, "disk_full", "storage_filling", "storage_unhealed", "drained", "standby")
+_UNRELATED = (*_QUARANTINE, "disk_full", "storage_filling", "storage_unhealed", "storage_owner", "drained", "standby")
 _SHARED = ("releases_differ", "tables_differ", "weight_drift", "pages_failing", "maintenance_differs", "tasks_stalled")
 
 

@@ -72,14 +72,14 @@ def _bricks(situation: Situation) -> Iterator[Finding]:
             )
 
 
+def _with(metric: str, value: int, path: str, situation: Situation) -> list[str]:
+    names = (node["name"] for node in situation.state["web"])
+    return [name for name in names if latest(situation.seen(name)).one(metric, path=path) == value]
+
+
 def _shares(situation: Situation) -> Iterator[Finding]:
     for share in situation.configuration.shares:
-        without = [
-            node["name"]
-            for node in situation.state["web"]
-            if latest(situation.seen(node["name"])).one("ha_web_storage_mounted", path=share.path) == 0
-        ]
-        if without:
+        if without := _with("ha_web_storage_mounted", 0, share.path, situation):
             yield Finding(
                 "critical",
                 "storage_gone",
@@ -88,4 +88,13 @@ def _shares(situation: Situation) -> Iterator[Finding]:
                 without,
                 [{"node": name, "path": share.path} for name in without],
                 suspects=share.server.split(", "),
+            )
+        if foreign := _with("ha_web_storage_foreign", 1, share.path, situation):
+            yield Finding(
+                "warning",
+                "storage_owner",
+                f"{share.path} belongs to another user than that of its application, which cannot use it.",
+                "Run site.yml, which gives it back. On a server that is not ours, change its owner there.",
+                foreign,
+                [{"path": share.path}],
             )
