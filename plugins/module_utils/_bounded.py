@@ -79,7 +79,7 @@ def tails(process: subprocess.Popen[bytes], *pipes: IO[bytes] | None, seconds: f
     reading, end, goes_on = list(said), time.monotonic() + seconds, True
     while goes_on:
         goes_on = process.poll() is None and time.monotonic() < end
-        for pipe in select.select(reading, [], [], goes_on * (0.1 if reading else 0.002))[0]:
+        for pipe in select.select(reading, [], [], goes_on * (0.1 if reading else 0.005))[0]:
             said[pipe] += (more := os.read(pipe, _TAIL))
             del said[pipe][:-_TAIL]
             if not more:

@@ -22,6 +22,8 @@ LOCAL_SESSIONS = "/var/lib/php/ha-web-sessions"
 DATABASE_SESSIONS = "/etc/ha-web-php-sessions"
 # As many as the kernel follows.
 _LINKS = 40
+# A file of this size is no session that PHP could load.
+_LARGEST = 64 << 20
 _PLAIN = os.O_NOFOLLOW | os.O_NONBLOCK
 
 
@@ -71,9 +73,10 @@ def copy(source: str, target: str, user: User) -> None:
     for name in sorted(times, key=times.__getitem__, reverse=True):
         with suppress(FileNotFoundError):
             with acting_as(former), open(os.open(f"{source}/{name}", os.O_RDONLY | _PLAIN), "rb") as file:
-                content = file.read()
+                content = file.read(_LARGEST)
             with acting_as(user):
-                _store(f"{target}/{name}", content, times[name])
+                if len(content) < _LARGEST:
+                    _store(f"{target}/{name}", content, times[name])
 
 
 def pass_on(former: str, key: str, user: User) -> None:

@@ -17,6 +17,8 @@ from .folders import Folders
 from .model import SHELL_ENVIRONMENT, Application, ReleaseError
 from .shell import environment
 
+# For timeout, which the command can stop: they have one user.
+_GRACE_S = 15
 _BUSY = "a command of an earlier run is still running. Try again when it has ended."
 
 
@@ -70,6 +72,7 @@ class Commands:
                 said = run(
                     [*shell, str(application.once_timeout), "sh", "-ec", command],
                     lines,
+                    application.once_timeout + _GRACE_S,
                     stdin=lock,
                     start_new_session=True,
                     cwd=application.folder(release),

@@ -6,7 +6,9 @@ from __future__ import annotations
 
 import ctypes
 import errno
+import math
 import os
+import signal
 import subprocess
 import tarfile
 from collections.abc import Iterable, Iterator
@@ -23,17 +25,31 @@ _CHUNK = 1 << 20
 _HEIR = ["setsid", "--fork", "sh", "-c", "read -r _ <&1; exec cat >/dev/null"]
 
 
-def run(command: list[str], lines: int = 10, **how: Any) -> str:
-    """Return the last lines that a command has said; raise ReleaseError with them where it fails."""
+def run(command: list[str], lines: int = 10, seconds: float = math.inf, **how: Any) -> str:
+    """Return the last lines that a command has said; raise ReleaseError with them where it fails.
+
+    After ``seconds`` it is killed, with all in the session that it leads.
+    """
     with _pipe() as (output, written), _pipe() as (is_gone, _held):
         subprocess.run(_HEIR, stdin=output, stdout=is_gone, stderr=subprocess.DEVNULL, cwd="/", check=True)
         how = {"stdin": subprocess.DEVNULL, **how}
         with subprocess.Popen(command, stdout=written, stderr=written, **how) as process:
             written.close()
-            words = "\n".join(_bounded.tails(process, output)[0].strip().splitlines()[-lines:])
+            [said] = _bounded.tails(process, output, seconds=seconds)
+            if process.poll() is None:
+                _kill(process)
+                said += f"\nkilled after {seconds:g} s"
+    words = "\n".join(said.strip().splitlines()[-lines:])
     if process.returncode:
         raise ReleaseError(f"{words or 'nothing'} (status {process.returncode})")
     return words
+
+
+def _kill(process: subprocess.Popen[bytes]) -> None:
+    for pid in map(int, filter(str.isdigit, os.listdir("/proc"))):
+        with suppress(ProcessLookupError):
+            if process.pid in (pid, os.getsid(pid)):
+                os.kill(pid, signal.SIGKILL)
 
 
 @contextmanager

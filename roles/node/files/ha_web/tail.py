@@ -30,7 +30,8 @@ class Tail:
             if (size := os.fstat(file.fileno()).st_size) < file.tell():
                 # Of one that is still long, only the beginning was cut off.
                 file.seek(0 if size < _CHUNK else size)
-            while True:
+            # What is added meanwhile waits for the next call.
+            while file.tell() < size:
                 *whole, rest = file.read(_CHUNK).split(b"\n")
                 if len(rest) < _CHUNK:
                     file.seek(-len(rest), os.SEEK_CUR)

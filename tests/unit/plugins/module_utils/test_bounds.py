@@ -16,14 +16,24 @@ from pathlib import Path
 from tempfile import mkdtemp
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.module_utils import _bounded, _fastcgi, _owners, _probe, _trees
-from ansible_collections.lvs.ha_web.plugins.module_utils._application import changes, disk, visit, writable
+from ansible_collections.lvs.ha_web.plugins.module_utils import (
+    _bounded,
+    _fastcgi,
+    _owners,
+    _php_sessions,
+    _probe,
+    _trees,
+)
+from ansible_collections.lvs.ha_web.plugins.module_utils._application import changes, commands, disk, visit, writable
+from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import ReleaseError
 from ansible_collections.lvs.ha_web.plugins.module_utils._shares import mirror
 from ansible_collections.lvs.ha_web.plugins.module_utils._shares.mounts import ShareError
+from ansible_collections.lvs.ha_web.plugins.module_utils._users import owner_of
 from hypothesis import example, given
 from hypothesis import strategies as st
 from lab.report import wait_for
 from unit.support.garbage import SEEDED, damaged, endless, nearly
+from unit.support.servers import Servers
 
 
 def output(data: bytes) -> bytes:
@@ -89,6 +99,28 @@ def test_command_can_write_when_nobody_waits_for_it(tmp_path: Path, script: str)
     subprocess.run([sys.executable, "-c", code], cwd=tmp_path, check=False, timeout=60)
     (tmp_path / "go").touch()
     wait_for("its end", (tmp_path / "done").exists, 30)
+
+
+@pytest.mark.parametrize("output", ["", "exec >&- 2>&-;"])
+def test_command_that_stops_its_keeper_is_killed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, output: str) -> None:
+    monkeypatch.setattr(commands, "_GRACE_S", 0.1)
+    site = Servers(tmp_path)
+    site.keys["once_timeout"] = 1
+    site.deploy("same", "1", "a")
+    own = commands.Commands(site.application("a"))
+    with pytest.raises(ReleaseError, match=r"killed after 1\.1 s"):
+        own.run(f"kill -STOP $PPID; {output} exec flock {tmp_path}/runs sleep 600", site.node("a").serving())
+    subprocess.run(["flock", "--wait=30", tmp_path / "runs", "true"], check=True)
+    own.refuse_busy()
+
+
+def test_file_that_is_too_large_for_a_session_is_not_read(tmp_path: Path) -> None:
+    (tmp_path / "new").mkdir()
+    (tmp_path / "sess_a").write_text("a")
+    with open(tmp_path / "sess_b", "wb") as hole:
+        hole.truncate(1 << 40)
+    _php_sessions.copy(str(tmp_path), str(tmp_path / "new"), owner_of(tmp_path.stat()))
+    assert os.listdir(tmp_path / "new") == ["sess_a"]
 
 
 @pytest.fixture

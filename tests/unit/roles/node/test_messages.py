@@ -13,6 +13,7 @@ import tarfile
 import threading
 import time
 from contextlib import ExitStack, closing, suppress
+from itertools import islice
 from pathlib import Path
 from tempfile import TemporaryDirectory, TemporaryFile
 
@@ -36,6 +37,7 @@ from ha_web.releases.heartbeats import Heartbeats
 from ha_web.releases.line import Line
 from ha_web.releases.settings import Settings
 from ha_web.status.ask import ask
+from ha_web.tail import Tail
 from ha_web.updates import orders
 from ha_web.web import cache_lock
 from hypothesis import example, given
@@ -326,6 +328,12 @@ def test_lock_of_the_cache_outlives_any_request_and_line(request_text: bytes, lo
 def test_any_line_of_a_log_has_a_time_or_none(line: bytes) -> None:
     at, _text = dated(line.decode(errors="replace"))
     assert at is None or time.localtime(at)
+
+
+def test_log_that_grows_as_fast_as_it_is_read_has_an_end(tmp_path: Path) -> None:
+    with open(log := tmp_path / "log", "ab", buffering=0) as file:
+        file.write(b"line\n")
+        assert len([file.write(b"more\n") for _line in islice(Tail(log, start=True).lines(), 100)]) == 1
 
 
 def test_log_that_is_a_hole_is_not_read_to_its_start(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
