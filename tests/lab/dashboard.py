@@ -62,12 +62,12 @@ class DashboardSite(VisitedSite):
 
     def make_updates_due(self, host: str) -> None:
         """The next run of the task cron looks for updates, and installs the automatic ones."""
-        self.cluster.run(host, f"runuser --user www-data -- php -r {shlex.quote(_DUE)}")
+        self.cluster.run(host, f"runuser --user app-blog -- php -r {shlex.quote(_DUE)}")
 
     def install_by_command(self, host: str, package: Package) -> None:
         """On this host, whatever the directors would choose. The update server must offer it."""
         url = f"http://{CLIENT_ADDRESS}:{PORT}/{package.name}"
-        self.cluster.run(host, f"runuser --user www-data -- php -r {shlex.quote(_INSTALL)} {url}")
+        self.cluster.run(host, f"runuser --user app-blog -- php -r {shlex.quote(_INSTALL)} {url}")
 
     @contextmanager
     def owner(self) -> Iterator[Owner]:

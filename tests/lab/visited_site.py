@@ -46,7 +46,7 @@ class VisitedSite(EditedSite):
 
     def seed(self) -> None:
         cluster, folders = self.cluster, f"{BRICK}/{MONTH} {BRICK}/.glusterfs {BRICK}/.glusterfs/??"
-        cluster.run(cluster.web[0], f"runuser --user www-data -- mkdir --parents {MOUNT}/{MONTH}")
+        cluster.run(cluster.web[0], f"runuser --user $(stat --format=%U {MOUNT}) -- mkdir --parents {MOUNT}/{MONTH}")
         for host in cluster.web:
             cluster.run(host, f"chattr -S {folders}")
             cluster.python(host, SEED, f"{BRICK}/{MONTH}", self.pictures, BRICK)

@@ -167,7 +167,7 @@ def test_absent_repository_is_not_made_anew(site: Site) -> None:
 @pytest.mark.step
 def test_full_repository(site: Site) -> None:
     site.cluster.run("client", "! dd if=/dev/zero of=/vault/rest bs=1M 2>/dev/null && truncate --size=-1M /vault/rest")
-    site.cluster.run("host1", f"runuser -u www-data -- sh -c 'head -c 3M /dev/urandom > {UPLOADS}/large'")
+    site.cluster.run("host1", f"runuser -u app-blog -- sh -c 'head -c 3M /dev/urandom > {UPLOADS}/large'")
     for host in HOSTS[:2]:
         site.cluster.run(host, "systemctl start ha-web-backup-refresh")
         assert " is full. " in site.fails(host, "backup")

@@ -82,7 +82,14 @@ class Site:
 
     def application(self, name: str, greeting: str, public: str = "", **keys: Any) -> dict[str, Any]:
         files = {str(Path(public, "config.php")): f"<?php return '{greeting}';", **keys.pop("files", {})}
-        return {"name": name, "source": f"{self.folder}/source", "public": public, "files": files, **keys}
+        return {
+            "name": name,
+            "source": f"{self.folder}/source",
+            "public": public,
+            "files": files,
+            "user": False,
+            **keys,
+        }
 
     def run(self, variables: dict[str, Any], *arguments: str, name: str = "site") -> str:
         given = ("--extra-vars", json.dumps(variables), *arguments)

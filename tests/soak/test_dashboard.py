@@ -228,7 +228,7 @@ def test_backup_has_the_changes(site):
 
 
 def test_php_can_neither_write_code_nor_run_uploads(site):
-    as_php = "runuser --user www-data -- "
+    as_php = "runuser --user app-blog -- "
     assert not same(site, f"{as_php} find . -writable -not -type l")
     for folder in ("uploads", "upgrade"):
         same(site, f"echo '<?php echo 6 * 7;' | {as_php} tee wp-content/{folder}/run.php")

@@ -82,7 +82,9 @@ def author(site: EditedSite, kind: str) -> Author:
 
 
 def as_php(site: EditedSite, kind: str, script: str) -> str:
-    return site.cluster.run("web1", f"cd /srv/applications/{kind}/current && runuser -u www-data -- sh -ec '{script}'")
+    return site.cluster.run(
+        "web1", f"cd /srv/applications/{kind}/current && runuser -u app-{kind} -- sh -ec '{script}'"
+    )
 
 
 def is_unchanged(said: str) -> bool:
@@ -209,7 +211,7 @@ def test_only_strangers_get_cached_pages(site: EditedSite, kind: str) -> None:
     assert known.is_known_everywhere()
 
 
-@pytest.mark.parametrize(("user", "name"), [(True, "app-symfony"), ("shopkeeper", "shopkeeper"), (None, "www-data")])
+@pytest.mark.parametrize(("user", "name"), [(False, "www-data"), ("shopkeeper", "shopkeeper"), (None, "app-symfony")])
 def test_own_user_and_cache_keys_are_added_changed_and_removed(site: EditedSite, user: object, name: str) -> None:
     one, blog = author(site, "symfony"), stranger(site, "wordpress")
     photo = one.upload_photo()
@@ -217,8 +219,8 @@ def test_own_user_and_cache_keys_are_added_changed_and_removed(site: EditedSite,
     for kind, values in keys.items():
         for key, value in values.items():
             declared(site, kind).pop(key, None)
-            declared(site, kind).update({key: value} if user else {})
-    if user is True:
+            declared(site, kind).update({} if user is None else {key: value})
+    if user is False:
         assert not is_unchanged(site.run("site", "--check"))
     site.run()
     assert one.is_known_everywhere()
@@ -228,12 +230,12 @@ def test_own_user_and_cache_keys_are_added_changed_and_removed(site: EditedSite,
     assert site.cluster.run("web2", f"runuser -u {name} -- stat --format=%U {files}").split() == [name] * 2
     assert f"run by {name}" in site.run("run", application="symfony", command="echo run by $(whoami)")
     reads = f"cat /srv/applications/symfony/current/.env.local {files} 2>/dev/null | wc --bytes"
-    assert bool(int(as_php(site, "wordpress", reads))) == (user is None)
+    assert as_php(site, "wordpress", reads).strip() == "0"
 
     page = f"/?varies={name}"
     blog.everywhere(page)
     for option, value in (("--header", "X-{}: 1"), ("--cookie", "{}=1")):
-        for other in ("app-symfony", "shopkeeper"):
+        for other in ("www-data", "shopkeeper"):
             assert cache_states(blog, page, option, value.format(other)) == {"MISS" if other == name else "HIT"}
 
 
@@ -404,10 +406,10 @@ def test_storage_is_away(site: EditedSite) -> None:
 def test_command_runs_on_one_server_or_on_all(site: EditedSite) -> None:
     command = "echo $(hostname) is $(whoami); php artisan migrate:status; cat .env"
     said = site.run("run", application="laravel", command=command)
-    assert re.findall(r"\w+ is www-data", said) == ["web1 is www-data"]
+    assert re.findall(r"\w+ is app-laravel", said) == ["web1 is app-laravel"]
     assert "2020_01_01_000000_tables" in said
     assert "APP_KEY='********'" in said and "DB_PASSWORD='********'" in said
-    assert site.run("run", application="laravel", command=command, servers="all").count("is www-data") == 3
+    assert site.run("run", application="laravel", command=command, servers="all").count("is app-laravel") == 3
     assert "no (status 3)" in site.refused("run", application="laravel", command="echo no; exit 3")
     assert "Quote it twice" in site.refused("run", "--extra-vars=command=php artisan", application="laravel")
     assert as_php(site, "laravel", "cat storage/app/installed") == "\n"

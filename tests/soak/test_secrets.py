@@ -134,16 +134,16 @@ def test_server_with_former_secrets_gets_the_new_ones_and_spreads_none(site):
 
 @pytest.fixture
 def further_clients(site):
-    """Sessions in the database, backups and a worker."""
+    """Backups and a worker."""
     tags = "--tags=mariadb,php,scheduler,backup"
     backups = {"repository": REPOSITORY, "password": "of the lab's repository"}
-    site.variables |= {"php_sessions": {"store": "database"}, "ha_web_backup": backups}
+    site.variables["ha_web_backup"] = backups
     site.blog["workers"] = [{"name": "idle", "command": """php -r 'require "wp-load.php"; sleep(3600);'"""}]
     try:
         site.run("site", tags)
         yield
     finally:
-        del site.variables["php_sessions"], site.variables["ha_web_backup"], site.blog["workers"]
+        del site.variables["ha_web_backup"], site.blog["workers"]
         site.run("site", tags)
         site.cluster.run("host1", f"rm -rf {REPOSITORY}")
 
@@ -151,7 +151,7 @@ def further_clients(site):
 @pytest.mark.usefixtures("further_clients")
 def test_sessions_in_the_database_backups_and_workers_go_on(site):
     def passwords():
-        files = "/etc/ha-web-php-sessions/pool-www.php /etc/ha-web-backup/settings.json"
+        files = "/etc/ha-web-php-sessions/pool-app-blog.php /etc/ha-web-backup/settings.json"
         return set(re.findall(r'"([0-9a-f]{32})"', cluster.run("host2", f"cat {files}")))
 
     def worker():

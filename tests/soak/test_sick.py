@@ -89,7 +89,7 @@ class Files:
 
     def each(self, host, script):
         script = f"mkdir -p {MOUNT}/{self.folder}; cd $_; for n in $(seq {self.number}); do {script}; done"
-        self.cluster.run(host, f"runuser --user www-data -- bash -ec {shlex.quote(script)}")
+        self.cluster.run(host, f"runuser --user app-blog -- bash -ec {shlex.quote(script)}")
 
     def change(self, host):
         self.each(host, "echo new >changed$n.png; echo new >made$n.png; rm deleted$n.png")

@@ -118,7 +118,7 @@ def live(site: EditedSite, host: str = "host1") -> str:
 
 
 def as_php(site: EditedSite, name: str, script: str) -> str:
-    command = shlex.join(["runuser", "-u", "www-data", "--", "sh", "-ec", script])
+    command = shlex.join(["runuser", "-u", f"app-{name}", "--", "sh", "-ec", script])
     return site.cluster.run("host1", f"cd /srv/applications/{name}/current && {command}").strip()
 
 
@@ -138,7 +138,7 @@ def test_one_run_deploys_them(site: EditedSite) -> None:
     site.run("site", "--check")
     site.run()
     first = ticks.wait(site.cluster, "minute", 0)
-    assert (first.user, first.folder) == ("www-data", live(site))
+    assert (first.user, first.folder) == ("app-probe", live(site))
     on_all(site, "worker", 0, live(site))
     on_all(site, "sweep", 0, "/")
     assert {one.user for one in ticks.read(site.cluster, "sweep")} == {"root"}
@@ -190,9 +190,9 @@ def test_monitor_shows_output_failures_and_workers(site: EditedSite, monitor: Mo
     photograph(monitor, "", "monitor-tasks")
     wait_for("the alert", lambda: ("HaWebTaskFailed", "probe:talk") in alerts(cluster, "host1", "task"), 60)
     asked = f"curl --silent {cluster.address('host2')}:9100/metrics {cluster.address('host2')}:9145/output"
-    told = cluster.run(cluster.client, asked)
-    assert "probe:talk" in told
-    assert "Zwölf" not in told
+    assert "Zwölf" in cluster.run("host2", asked)
+    assert cluster.run(cluster.client, f"{asked} --max-time 3; true") == ""
+    assert as_php(site, "probe", f"{asked}; true") == ""
     as_php(site, "probe", "rm data/broken; touch data/fixed")
     cluster.run("host3", "systemctl start ha-web-task@probe:talk")
     monitor.wait_until("no such finding", lambda seen: not {"task_failed", "worker_down"} & codes(seen), 120)

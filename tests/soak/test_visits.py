@@ -71,7 +71,7 @@ def shows(cluster, what, since, condition):
 def as_php(cluster, script, host="host1"):
     """Return when it had ended."""
     return float(
-        cluster.run(host, f"cd {MOUNT}; runuser --user www-data -- sh -ec {shlex.quote(script)} && date +%s.%N")
+        cluster.run(host, f"cd {MOUNT}; runuser --user app-blog -- sh -ec {shlex.quote(script)} && date +%s.%N")
     )
 
 
@@ -269,16 +269,16 @@ def refused(users):
 
 
 @pytest.mark.step
-def test_sessions_move_to_the_database(site, cluster):
+def test_sessions_in_the_database_outlast_a_run_and_a_switchover(site, cluster):
     count = f"{CURL} --cookie /tmp/jar --cookie-jar /tmp/jar '{cluster.vip}/count.php?in=session'"
     first = int(cluster.run(cluster.client, count))
-    site.variables |= {"php_sessions": {"store": "database"}, "ha_web_monitor": True}
+    site.variables["ha_web_monitor"] = True
     # The overload meets the default health checks. The lab's one processor needs more than 80 s for 200 requests.
     site.variables["ha_web_request_time"] = 180
     for service in site.variables["ha_web_virtual_services"]:
         del service["check"]["interval"], service["check"]["timeout"]
     said = site.run("site", "--diff")
-    secrets = re.findall("[0-9a-f]{32}", cluster.run("host1", "cat /etc/ha-web-php-sessions/pool-www.php"))
+    secrets = re.findall("[0-9a-f]{32}", cluster.run("host1", "cat /etc/ha-web-php-sessions/pool-app-blog.php"))
     assert [one in said for one in secrets] == [False, False]
     assert [int(cluster.run(cluster.client, count)) - first for _one in "abc"] == [1, 2, 3]
     assert Database(cluster).sql("host1", "SELECT COUNT(*) > 0 FROM ha_web_sessions.sessions") == [["1"]]
@@ -355,7 +355,7 @@ def test_full_opcache_is_a_finding(site, cluster):
 
 
 def test_all_is_turned_off_again(site, cluster):
-    site.variables.pop("php_sessions", None)
+    site.variables["php_sessions"] = {"store": "shared"}
     site.blog |= {"cache": False, "fast_uploads": False}
     with Crowd(cluster, "popular", 1, 4) as pictures, Crowd(cluster, "page", 1, 20) as pages:
         site.run()

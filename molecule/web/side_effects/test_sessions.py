@@ -159,6 +159,7 @@ def test_sessions_on_the_shared_storage(cluster: Cluster) -> None:
     listed = cluster.run(cluster.web[0], f"{user} sh -c '{look}'")
     assert listed.split() == [
         *(f"{SHARED['path']}/api", "ha-api", "700"),
+        *(f"{SHARED['path']}/app-notes", "app-notes", "700"),
         *(f"{SHARED['path']}/blog", "www-data", "700"),
         *(f"{SHARED['path']}/www", "www-data", "700"),
     ]

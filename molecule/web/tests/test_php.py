@@ -39,7 +39,9 @@ COMMANDS = {
 
 
 def test_each_pool_has_a_socket_for_the_web_server(state: State) -> None:
-    assert state["sockets"].lines == [f"/run/php/ha-web-{pool}.sock www-data 660" for pool in ("api", "blog", "www")]
+    assert state["sockets"].lines == [
+        f"/run/php/ha-web-{pool}.sock www-data 660" for pool in ("api", "app-notes", "blog", "www")
+    ]
 
 
 @pytest.mark.parametrize(("pool", "user"), [("www", "www-data"), ("api", "ha-api")])

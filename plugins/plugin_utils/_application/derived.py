@@ -20,7 +20,7 @@ from .._fields import Problems, named
 from .._host_names import in_ascii
 from .._mariadb.accounts import derived_password
 from .._php import command_line
-from .._php.pools import SHARED_SESSIONS, SOCKET
+from .._php.pools import SOCKET
 from . import users
 from .declaration import VARIABLE
 from .settings import DATABASE
@@ -162,11 +162,6 @@ def written(value: Sequence[str], applications: Applications) -> list[str]:
 
 def extensions(value: Any, applications: Applications) -> Any:
     return [*value, *(name for one in applications for name in one.extensions)] if isinstance(value, list) else value
-
-
-def session_store(mounts: Sequence[str], applications: Applications) -> str:
-    wanted = any(one.sessions for one in applications)
-    return "shared" if wanted and any(is_below(SHARED_SESSIONS, path) for path in mounts) else "files"
 
 
 def placed(one: Application, hosts: Any, pools: Any, mounts: Mapping[str, str]) -> Application:

@@ -13,15 +13,16 @@ import uuid
 from pathlib import Path
 
 GIF = bytes.fromhex("47494638396101000100800000000000ffffff2c00000000010001000002024401003b")
-SIZE, WEB_USER, MADE = 100_000, 33, 1_700_000_000
+SIZE, MADE = 100_000, 1_700_000_000
 
 
 def main(folder: str, number: str, brick: str = "") -> None:
+    owner = os.stat(folder)
     for name in (f"picture{one}.gif" for one in range(int(number))):
         file = os.open(f"{folder}/{name}", os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o644)
         os.write(file, GIF + name.encode())
         os.truncate(file, SIZE)
-        os.chown(file, WEB_USER, WEB_USER)
+        os.chown(file, owner.st_uid, owner.st_gid)
         os.utime(file, (MADE, MADE))
         if brick:
             gfid = uuid.uuid5(uuid.NAMESPACE_URL, name)

@@ -16,6 +16,8 @@ ha_web_applications:
     administrator: &administrator {name: editor, password: of the editor, email: editor@example.test}
     once: "{{ lab_blog_once | default(none) }}"
     cache: 1h
+    # That of its pool. The other application has its own.
+    user: false
     # In spite of its allow_override.
     fast_uploads: true
     # For the tests that count failures of PHP.
