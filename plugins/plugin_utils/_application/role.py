@@ -20,7 +20,7 @@ from .._php.pools import SHARED_SESSIONS
 from .._role import Role
 from . import users
 from .declaration import VARIABLE, is_git
-from .derived import guarded, installs, placed, session_store, settled, with_database
+from .derived import guarded, installs, placed, settled, with_database
 from .renewal import Renewal
 from .settings import HOST, PURGE, URL
 
@@ -42,7 +42,6 @@ def configure(role: Role, renews: Sequence[str] = (), php: Mapping[str, Any] | N
         "databases": [one.database for one in wanted if one.database],
         "shares": list(_shares(role, chosen)),
         "declared": [one.name for one in role.applications],
-        "sessions": session_store([one["path"] for one in role.node.get("mounts", [])], role.applications),
         "chosen": json.dumps({one.name: asdict(replace(one, source="", build="", build_env={})) for one in chosen}),
         "with_sources": json.dumps({one.name: asdict(one) for one in chosen}),
         "visits": [

@@ -144,7 +144,7 @@ def main() -> None:
     parser.add_argument("--release", default="", help="one of tests/releases, such as 0.5.0, in place of this tree")
     release = parser.parse_args().release
     site, steps = VisitedSite(), Steps(3 if release else 4)
-    site.variables["lab_release"] = "bookworm"
+    site.variables |= {"lab_release": "bookworm", "php_sessions": {"store": "shared"}}
     with site.nodes():
         with steps.step("cluster"):
             site.deploy(release)
