@@ -9,7 +9,9 @@ shopt -s nullglob
 # Else systemctl writes to the journal itself, and on a busy host it is gone before journald has seen its unit.
 export SYSTEMD_LOG_TARGET=console
 
-units=(ha-web-{firewall,handover,'nat@*','tunnel@*','vip@*',database-filter,glusterfs-filter,overlay}.service)
+units=(ha-web-{firewall,handover,'nat@*','tunnel@*','vip@*','*-filter',overlay}.service)
+# The values of kernel parameters, by their files.
+declare -A wanted=()
 networks=/run/systemd/network
 daemon=/run/systemd/networkd.conf.d/ha-web.conf
 
@@ -44,7 +46,7 @@ in_force() {
     case $kind in
     # A table that is flushed is still there, and so is its policy.
     firewall) nft list chain inet ha_web input | grep iif ;;
-    *-filter) nft list chain inet "ha_web_${kind%-filter}" input | grep iif ;;
+    *-filter) nft list table inet "ha_web_${kind%-filter}" | grep dport ;;
     vip@*) ip -oneline address show dev lo to "$one" | grep . ;;
     # A rehearsal takes it down on purpose.
     overlay) "${0%/*}/overlay.sh" status || systemctl is-active ha-web-rehearsal-down ;;
@@ -65,6 +67,7 @@ main_rule() {
 # Fails if a repair does, as while the host's own network is down.
 look() {
     local unit result=0
+    read_parameters
     parameters_hold || parameters
     main_rule
     for unit in $(systemctl list-units --plain --no-legend --state=active "${units[@]}" | overlay_first); do
@@ -74,6 +77,7 @@ look() {
         systemctl reload --job-mode=fail "$unit" || result=1
     done
     networkd
+    read_parameters
     parameters_hold && return $result
 }
 
@@ -91,17 +95,23 @@ matters() {
     esac
 }
 
-# The kernel announces only few changes of parameters. This starts no process, so it can run each second.
-parameters_hold() {
-    local file name wanted found
+read_parameters() {
+    local file name value
+    wanted=()
     for file in /{etc,run}/sysctl.d/60-ha-web-*.conf; do
-        while IFS='= ' read -r name wanted; do
+        while IFS='= ' read -r name value; do
             # In a name dots and slashes have changed places.
             name=${name//\//|} && name=${name//.//} && name=/proc/sys/${name//|/.}
-            [[ -f $name ]] || continue
-            read -r found <"$name"
-            [[ ${found//[[:space:]]/} == "${wanted//[[:space:]]/}" ]] || return
+            [[ ! -f $name ]] || wanted[$name]=${value//[[:space:]]/}
         done <"$file"
+    done
+}
+
+# The kernel announces only few changes of parameters. This starts no process, so it can run each second.
+parameters_hold() {
+    local name value
+    for name in "${!wanted[@]}"; do
+        read -r value <"$name" && [[ ${value//[[:space:]]/} == "${wanted[$name]}" ]] || return
     done
 }
 
@@ -122,7 +132,11 @@ watch)
         wait
     } | while read -rt 1 line || (($? > 128)); do
         tick
-        ((now < ${alive:-0})) || { NOTIFY_SOCKET=$systemd systemd-notify WATCHDOG=1 && alive=$((now + 50)); }
+        if ((now >= ${alive:-0})); then
+            NOTIFY_SOCKET=$systemd systemd-notify WATCHDOG=1 && alive=$((now + 50))
+            # A run may have added some.
+            read_parameters
+        fi
         if ! matters "$line"; then
             ((now > ${polled:-0})) || continue
             polled=$now
