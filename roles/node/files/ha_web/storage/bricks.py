@@ -2,8 +2,9 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 """Watches this host's bricks: ha-web glusterfs-watcher ADDRESS FIRST-PORT LAST-PORT PATTERN
 
-It starts bricks and self-heal daemons that have ended, which glusterd does not, and makes clients reconnect. For
-monitor and audit it writes which bricks run, which files do not heal, and how much room is left.
+It starts bricks and self-heal daemons that have ended, which glusterd does not, makes clients reconnect, and
+mends what would never heal. For monitor and audit it writes which bricks run, which files do not heal, and how much
+room is left.
 """
 
 from __future__ import annotations
@@ -17,17 +18,19 @@ import socket
 import subprocess
 import threading
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack, suppress
 from itertools import islice
 from pathlib import Path
 from typing import Any
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace
+from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs.layout import PENDING_PORT
 from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import gauge, metric
 from ansible_collections.lvs.ha_web.plugins.module_utils._quarantine import FENCE, standing
 
 from ..systemd import Notifier
+from . import mend
 
 _PAUSE_S = 2
 _BRICK, _HEALER = "brick", "self-heal daemon"
@@ -39,6 +42,8 @@ _STANDSTILL_S = 45
 _LISTEN_S = 4
 # For a client that was cut off while the bricks started.
 _AGAIN_S = 600
+# Between questions about folders that only wait for a host.
+_JOIN_S = 10
 _COUNTED = 10000
 _NAMED = 5
 # Of the disk, besides the reserve.
@@ -49,6 +54,7 @@ _MEANINGS = {
     "room_bytes": "What is left until writes are refused.",
     "filling": "Whether little is left.",
 }
+_INODES = 100
 _TOP = "00000000-0000-0000-0000-000000000001"
 
 
@@ -58,7 +64,7 @@ def pairs(file: Path) -> dict[str, str]:
 
 def path_of(brick: Path, gfid: str) -> str:
     """Return a file's path in the share. Folders have a link by their ID, and files name their folder's ID."""
-    handle = brick / ".glusterfs" / gfid[:2] / gfid[2:4] / gfid
+    handle = mend.handle(brick, gfid)
     with suppress(OSError, StopIteration, ValueError):
         if gfid == _TOP:
             return "/"
@@ -113,9 +119,13 @@ class Volume:
         self._healed_at = time.monotonic()
         self._ran_at = dict.fromkeys(_DOWN_S, self._healed_at)
         self._pending: set[str] = set()
-        self._standstills = 0
+        self._standstills = self._looked_up_at = 0
         self._asking: subprocess.Popen[str] | None = None
         self._starting: subprocess.Popen[str] | None = None
+        # Since when the disk has room. It may have been full before this process started.
+        self._room_since: float | None = time.monotonic()
+        self._waiting: set[str] = set()
+        self._searching, self._joining = threading.Thread(), threading.Thread()
 
     def look(self, address: str) -> dict[str, Any]:
         info = pairs(self._folder / "info")
@@ -128,6 +138,8 @@ class Volume:
         disk = os.statvfs(brick if brick.exists() else brick.parent)
         size = disk.f_blocks * disk.f_frsize
         room = disk.f_bavail * disk.f_frsize - size * float(info.get("storage.reserve", 1)) / 100
+        if up:
+            self._mend(address, brick, has_room=room > 0 and (disk.f_favail > _INODES or not disk.f_files))
         unhealed = islice(sorted(self._pending), _NAMED) if self._standstills > 1 else ()
         fenced = "replicated_storage" in (own := standing()).tiers or self._name in own.outdated_disks
         return {
@@ -137,6 +149,49 @@ class Volume:
             "filling": room < size * _FILLING or disk.f_favail < disk.f_files * _FILLING,
             "unhealed": sorted(printable(path_of(brick, gfid)) for gfid in unhealed),
         }
+
+    def _mend(self, address: str, brick: Path, has_room: bool) -> None:
+        """In threads: a search may take minutes, and a host may be silent."""
+        if not has_room:
+            self._room_since = time.monotonic()
+            return
+        due = self._room_since is not None and time.monotonic() - self._room_since > 2 * mend.SETTLED_S
+        if due and not self._searching.is_alive():
+            self._room_since, self._searching = None, _started(self._give_handles, address, brick)
+        if self._standstills not in (0, self._looked_up_at) and not self._searching.is_alive():
+            paths = (path_of(brick, gfid) for gfid in sorted(self._pending))
+            self._searching = _started(mend.look_up, address, self._name, paths)
+        self._looked_up_at = self._standstills
+        if not self._joining.is_alive():
+            before, self._waiting = self._waiting, mend.waiting(brick)
+            if lasting := sorted(before & self._waiting):
+                self._joining = _started(self._join, brick, lasting)
+
+    def _give_handles(self, address: str, brick: Path) -> None:
+        with suppress(OSError):
+            paths = list(mend.give_handles(brick))
+            for path in paths:
+                print(f"<5>{printable(path)} in {self._name} was half made, and can heal now.", flush=True)
+            if paths:
+                mend.look_up(address, self._name, paths)
+
+    def _join(self, brick: Path, folders: list[str]) -> None:
+        """Make one of each folder that was made twice. That takes the word of all hosts."""
+        with suppress(OSError, KeyError, ValueError):
+            bricks = [pairs(file) for file in self._folder.glob("bricks/*")]
+            said = {
+                f"{one['hostname']}:{one['path']}": mend.copies_on(one["hostname"], PENDING_PORT, self._name, folders)
+                for one in bricks
+            }
+            for folder in (one for one in folders if all(one in copies for copies in said.values())):
+                if source := mend.source({name: copies[folder] for name, copies in said.items()}):
+                    parent, name = mend.name_of(folder)
+                    path = f"{path_of(brick, parent).rstrip('/')}/{name}"
+                    print(f"<4>{printable(path)} in {self._name} was made twice. Keeping that of {source}.", flush=True)
+                    self._gluster("heal", self._name, "split-brain", "source-brick", source, path).communicate()
+                    # What the hosts have said of the others is old by now.
+                    return
+        time.sleep(_JOIN_S)
 
     def _keep_running(self, part: str, as_it_should: bool) -> None:
         if as_it_should or (self._starting and self._starting.poll() is None):
@@ -170,6 +225,12 @@ class Volume:
         """It can hang for minutes, so nobody waits for it."""
         command = ["timeout", "600", "gluster", "--mode=script", "volume", *words]
         return subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
+
+
+def _started(work: Callable[..., None], *arguments: object) -> threading.Thread:
+    thread = threading.Thread(target=work, args=arguments, daemon=True)
+    thread.start()
+    return thread
 
 
 def brick_ports() -> set[int]:
@@ -223,7 +284,7 @@ def figures(status: dict[str, dict[str, Any]]) -> Iterator[str]:
 def main(address: str, first: str, last: str, pattern: str) -> None:
     """The pattern is for glusterd's folders of the volumes."""
     systemd, run = Notifier(), os.environ["RUNTIME_DIRECTORY"]
-    threading.Thread(target=reconnect_clients, args=(address, range(int(first), int(last) + 1)), daemon=True).start()
+    _started(reconnect_clients, address, range(int(first), int(last) + 1))
     volumes: dict[str, Volume] = {}
     while True:
         volumes = {folder: volumes.get(folder) or Volume(Path(folder)) for folder in sorted(glob.glob(pattern))}

@@ -25,7 +25,10 @@ from itertools import islice
 from pathlib import Path
 from typing import NamedTuple
 
+from ansible_collections.lvs.ha_web.plugins.module_utils._bounded import message
+
 from ..systemd import Notifier
+from .mend import copy_of
 
 _PAUSE_S = 1
 # For so long after the question an answer holds.
@@ -100,15 +103,23 @@ def _is_pending(handle: str, attribute: str) -> bool:
 
 
 def answer(pool: Pool, connection: socket.socket, asker: str) -> None:
-    """To each line of volumes: whether the asker's bricks are up to date, by their paths."""
+    """To each line of volumes: whether the asker's bricks are up to date, by their paths.
+
+    A volume may be followed by a slash and a folder: then what this host's copy of that is.
+    """
     with suppress(OSError, ValueError), connection, connection.makefile(encoding="utf-8") as lines:
         connection.settimeout(60)
         while line := lines.readline(1 << 16):
-            found = {}
-            for volume in line.split():
+            found: dict[str, object] = {}
+            for word in line.split():
                 with suppress(OSError):
-                    path, attribute = pool.brick(volume, asker)
-                    found[path] = not has_missed(pool.brick(volume, pool.address)[0], attribute)
+                    volume, _, folder = word.partition("/")
+                    own = pool.brick(volume, pool.address)[0]
+                    if folder:
+                        found[word] = copy_of(Path(own), folder)._asdict()
+                    else:
+                        path, attribute = pool.brick(volume, asker)
+                        found[path] = not has_missed(own, attribute)
             connection.sendall(f"{json.dumps(found)}\n".encode())
 
 
@@ -142,7 +153,7 @@ class Leases:
                     while True:
                         asked = _now()
                         connection.sendall(question)
-                        for verdict in json.loads(lines.readline()).items():
+                        for verdict in message(lines.readline(1 << 20), {str: bool}).items():
                             self._said[verdict] = max(asked, self._said.get(verdict, 0))
                         time.sleep(_PAUSE_S)
             time.sleep(_PAUSE_S)
