@@ -33,6 +33,17 @@ def makes_copy(settings: Settings, backup: Backup, said: str) -> bool:
     return backup.tags.get("vip") != settings.vip and (backup.site != settings.read("site") or _copy.is_copy())
 
 
+def refuse_unmarked(settings: Settings, backup: Backup, said: str) -> None:
+    """A site can also be copied by deploying it empty, and restoring the database of an older one into it."""
+    own = settings.read("site")
+    if not _copy.is_copy() and said != "successor" and makes_copy(settings, backup, "") and backup.site < (own or "~"):
+        raise BackupError(
+            f"The backup {backup.title} is of a site at another address, and this cluster would run tasks and send "
+            "mail by its data. Nothing was restored.",
+            "First run lvs.ha_web.site -e restore_as=copy. If this is the real site, add -e restore_as=successor.",
+        )
+
+
 def mark(restic: Restic, backup: Backup, applications: Mapping[str, str]) -> dict[str, Any]:
     """Return what the hosts of a copy store: enough to find the secrets of its data again, and none of them."""
     found = {name: next(_secrets(restic, backup, restic.settings.applications[name]), "") for name in applications}

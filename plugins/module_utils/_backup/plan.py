@@ -65,6 +65,8 @@ def plan(restic: Restic, found: Catalogue, request: Request) -> Plan:
     own, part = restic.settings.read("site"), ""
     if request.database:
         backup = found.choose(request.backup, part := f"database/{request.database}", own)
+        if request.into in ("", request.database):
+            original.refuse_unmarked(restic.settings, backup, request.said)
         made = Plan(backup.id, [], databases=[_database(restic, backup, request.database, request)])
     elif request.folder:
         share, below = _share_of(restic, found, request.folder)

@@ -44,8 +44,8 @@ def _problems(role: Role) -> Iterator[Problem]:
 def _of_restore(role: Role, what: str) -> Iterator[Problem]:
     if role.variable(what) in ("", None):
         yield Problem(what, "is empty.", _WHAT)
-    if what != "restore_site" and role.defines("restore_as"):
-        yield Problem("restore_as", "is for the whole site.", "Remove it.")
+    if what != "restore_site" and role.variable("restore_as") == "copy":
+        yield Problem("restore_as", "makes a copy only of the whole site.", "First run site -e restore_as=copy.")
     into = role.variable("restore_into")
     if what == "restore_folder":
         if into is not None and not str(into).startswith("/"):

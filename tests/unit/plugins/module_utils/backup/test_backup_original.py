@@ -89,6 +89,24 @@ def test_unmarked_copy_loses_the_secret_with_the_next_restore(server, shop):
     assert (_copy.is_copy(), secret.read(shop.home)) == (True, "")
 
 
+def test_database_of_the_original_goes_only_into_a_copy_or_a_successor(server, shop):
+    def planned(**request):
+        with opened(server.settings, locks=False) as restic:
+            found = repository.catalogue(restic)
+            return plan(restic, found, Request("shop", backup=found.backups[-1].id, overwrite=True, **request))
+
+    server.sql("CREATE TABLE shop.orders (id INT PRIMARY KEY)")
+    server.change(databases=["shop"])
+    server.back_up()
+    server.settings.path("site").write_text(YOUNGER)
+    server.change(vip=ELSEWHERE)
+    with pytest.raises(BackupError, match="restore_as=copy"):
+        planned()
+    assert planned(said="successor").databases
+    Path(_copy.MARK).write_text("{}")
+    assert planned().databases
+
+
 def test_copy_writes_nothing_to_the_repository(server, shop):
     def stored():
         return {one: one.stat().st_mtime_ns for one in server.repository.rglob("*")}
