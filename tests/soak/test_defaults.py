@@ -154,3 +154,24 @@ def test_daemons_that_are_killed_on_all_hosts_come_back(site, unit):
     for host in cluster.web:
         cluster.run(host, f"systemctl kill --signal=KILL '{unit}.service'")
     wait_for("the pages", lambda: all(ask(cluster, SHOP, "/", host) == (200, "shop") for host in cluster.web), 60)
+
+
+def test_a_restart_loop_is_a_fault_and_fails_site(site):
+    cluster, folder = site.cluster, "/run/systemd/system/ha-web-sites.service.d"
+    broken = r"[Service]\nExecStart=\nExecStart=/bin/sleep 2\n"
+    cluster.run("host3", f"mkdir -p {folder}; printf '{broken}' >{folder}/broken.conf; systemctl daemon-reload")
+    try:
+        cluster.run("host3", "systemctl restart ha-web-sites")
+        status.wait_until(cluster, "host1", "the loop", lambda seen: "unit_restarting" in str(seen["faults"]))
+        assert "ha-web-sites ends and is started again" in site.refused("site", "--tags=status")
+    finally:
+        cluster.run("host3", f"rm -r {folder}; systemctl daemon-reload")
+    site.run("site", "--tags=status")
+
+
+def test_logs_are_held_to_their_size(site):
+    logs = "/var/log/nginx/flood.log /srv/applications/blog/local/wp-content/wflogs/debug.log"
+    site.cluster.run("host2", f"truncate --size=1100M {logs}; chown app-blog {logs}")
+    sizes = f"stat --format=%s {logs}"
+    wait_for("the cut", lambda: max(map(int, site.cluster.run("host2", sizes).split())) <= 2**28, 120, every=2)
+    site.cluster.run("host2", f"rm {logs}")
