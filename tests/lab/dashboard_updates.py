@@ -15,7 +15,7 @@ from .settings import IN_NODES, REPO
 
 PORT = 8081
 MU_PLUGIN = "wp-content/mu-plugins/lab-updates.php"
-_FOLDER = "/root/updates"
+_FOLDER, _API = "/root/updates", "api.wordpress.org"
 
 
 def mu_plugin(server: str, site: str) -> str:
@@ -64,3 +64,25 @@ class UpdateServer:
 
     def requests(self) -> str:
         return self._cluster.run(self._cluster.client, "journalctl --quiet --output=cat --unit=updates")
+
+    def play_wordpress_org(self, application: str) -> None:
+        """Have the web servers take it for api.wordpress.org, trust it, and ask it now for an application."""
+        cluster, pem = self._cluster, f"{_FOLDER}.pem"
+        self.start()
+        certificate = cluster.run(
+            cluster.client,
+            f"""test -e {pem} || openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=stand-in -keyout {pem} -out {pem} \\
+                -addext subjectAltName=DNS:{_API}
+            systemctl is-active --quiet updates-tls || systemd-run --quiet --unit=updates-tls \\
+                --working-directory={_FOLDER} python3 update_server.py {self._address} 443 {pem}
+            openssl x509 -in {pem}""",
+        )
+        for host in cluster.web:
+            cluster.run(
+                host,
+                f"""echo '{certificate}' >/usr/local/share/ca-certificates/stand-in.crt && update-ca-certificates
+                others=$(grep --invert-match {_API} /etc/hosts); printf '%s\\n' "$others" '{self._address} {_API}' >/etc/hosts
+                echo "<?php define('WP_ACCESSIBLE_HOSTS', '{_API}');" \\
+                    >/srv/applications/{application}/current/wp-content/mu-plugins/way-out.php
+                rm --force /var/lib/ha-web-releases/wordpress.json""",
+            )
