@@ -71,8 +71,8 @@ class UpdateServer:
         self.start()
         certificate = cluster.run(
             cluster.client,
-            f"""test -e {pem} || openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=stand-in -keyout {pem} -out {pem} \\
-                -addext subjectAltName=DNS:{_API}
+            f"""test -e {pem} || openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=stand-in \\
+                -keyout {pem} -out {pem} -addext subjectAltName=DNS:{_API}
             systemctl is-active --quiet updates-tls || systemd-run --quiet --unit=updates-tls \\
                 --working-directory={_FOLDER} python3 update_server.py {self._address} 443 {pem}
             openssl x509 -in {pem}""",
@@ -81,7 +81,8 @@ class UpdateServer:
             cluster.run(
                 host,
                 f"""echo '{certificate}' >/usr/local/share/ca-certificates/stand-in.crt && update-ca-certificates
-                others=$(grep --invert-match {_API} /etc/hosts); printf '%s\\n' "$others" '{self._address} {_API}' >/etc/hosts
+                others=$(grep --invert-match {_API} /etc/hosts)
+                printf '%s\\n' "$others" '{self._address} {_API}' >/etc/hosts
                 echo "<?php define('WP_ACCESSIBLE_HOSTS', '{_API}');" \\
                     >/srv/applications/{application}/current/wp-content/mu-plugins/way-out.php
                 rm --force /var/lib/ha-web-releases/wordpress.json""",

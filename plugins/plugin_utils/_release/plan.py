@@ -121,9 +121,8 @@ def _from_source(
     versions = [one["php"] for one in seen.values() if one.get("php")]
     php = min(versions, key=lambda one: [*map(int, one.split("."))], default="")
     packed = pack(application, folder, Target(php, frozenset(known), check))
-    versions = _wordpress(seen)
-    serving = versions.get(last.release, "")
-    shipped = (versions.get(packed.name) or security.version_of(application, packed)) if serving else ""
+    serving = _wordpress(seen).get(last.release, "")
+    shipped = (_wordpress(seen).get(packed.name) or security.version_of(application, packed)) if serving else ""
     kept, words = dashboard.carried_over(application, live, packed, policy, security.outdated(serving, shipped))
     if not security.is_among(application, kept):
         security.refuse_going_back(serving, shipped, policy)
