@@ -6,14 +6,14 @@ from __future__ import annotations
 
 import json
 import re
-import signal
 import urllib.request
 from http.client import HTTPException
 from io import BytesIO
-from typing import IO, Any, NamedTuple, NoReturn
+from typing import IO, Any, NamedTuple
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import ReleaseError
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.wordpress import numbers
+from ansible_collections.lvs.ha_web.plugins.module_utils._bounded import within
 
 # Bytes, and seconds in all.
 ANSWER, PACKAGE = (1 << 20, 60), (128 << 20, 600)
@@ -84,19 +84,12 @@ class Origin:
             raise ReleaseError(f"the download has failed: {error}") from None
 
     def _fetch(self, address: str, file: IO[bytes], most: int, seconds: float) -> None:
-        def late(*_arguments: object) -> NoReturn:
-            raise ReleaseError(f"it has taken more than {seconds} s")
-
-        former = signal.signal(signal.SIGALRM, late)
-        signal.setitimer(signal.ITIMER_REAL, seconds)
+        late = ReleaseError(f"it has taken more than {seconds} s")
         try:
-            with self._opener.open(address, timeout=_SILENT_S) as answer:
+            with within(seconds, late), self._opener.open(address, timeout=_SILENT_S) as answer:
                 while chunk := answer.read(_CHUNK):
                     if file.tell() + len(chunk) > most:
                         raise ReleaseError(f"it has more than {most >> 20} MiB")
                     file.write(chunk)
         except (OSError, HTTPException, ValueError) as error:
             raise ReleaseError(str(getattr(error, "reason", error)) or type(error).__name__) from None
-        finally:
-            signal.setitimer(signal.ITIMER_REAL, 0)
-            signal.signal(signal.SIGALRM, former)
