@@ -18,7 +18,8 @@ import signal
 import socket
 import subprocess
 import time
-from collections.abc import Iterator
+from collections import Counter
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from typing import IO, Any
 
@@ -85,6 +86,12 @@ def tails(process: subprocess.Popen[bytes], *pipes: IO[bytes] | None, seconds: f
             if not more:
                 reading.remove(pipe)
     return [one.decode(errors="replace") for one in said.values()]
+
+
+def yielding(callers: Mapping[socket.socket, str]) -> socket.socket:
+    """Return the first connection of the address that has the most. So nobody can crowd other hosts out."""
+    crowded = Counter(callers.values()).most_common(1)[0][0]
+    return next(one for one, address in callers.items() if address == crowded)
 
 
 def message(text: bytes | str, shape: Any = object) -> Any:

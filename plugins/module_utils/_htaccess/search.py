@@ -32,6 +32,8 @@ UNFOLLOWED = "unfollowed"
 _THREADS = 8
 _LARGEST = 256 * 1024
 _GRACE_S = 5
+# Findings. With more, the search counts as unfinished.
+_MOST = 5000
 
 
 class Found(NamedTuple):
@@ -77,7 +79,7 @@ def search(folders: Sequence[Folder], writable: Sequence[str], user: str, second
     os.kill(child, signal.SIGKILL)
     # Not even that ends a process which waits for some file systems.
     threading.Thread(target=os.waitpid, args=(child, 0), daemon=True).start()
-    if not answer:
+    if not answer.endswith("\n"):
         return [Found(one.host, one.url, UNFINISHED) for one in folders]
     return [Found(*one) for one in json.loads(answer)]
 
@@ -120,7 +122,10 @@ class _Search:
 
     def _tell(self, folder: Folder, kind: str, below: str = "") -> None:
         with self._changed:
-            self._found.add(Found(folder.host, folder.url, kind, below))
+            has_room = len(self._found) < _MOST
+            self._found.add(
+                Found(folder.host, folder.url, kind, below) if has_room else Found(folder.host, "", UNFINISHED)
+            )
 
     def _work(self) -> None:
         while True:

@@ -13,7 +13,7 @@ import sys
 import time
 from contextlib import suppress
 from pathlib import Path
-from tempfile import mkdtemp
+from tempfile import TemporaryDirectory, mkdtemp
 
 import pytest
 from ansible_collections.lvs.ha_web.plugins.module_utils import (
@@ -26,6 +26,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils import (
 )
 from ansible_collections.lvs.ha_web.plugins.module_utils._application import changes, commands, disk, visit, writable
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import ReleaseError
+from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess import denials, search, top
 from ansible_collections.lvs.ha_web.plugins.module_utils._shares import mirror
 from ansible_collections.lvs.ha_web.plugins.module_utils._shares.mounts import ShareError
 from ansible_collections.lvs.ha_web.plugins.module_utils._users import owner_of
@@ -128,7 +129,7 @@ def deep():
     """Each level has two folders, so a walk must come back to it. The last has a file and a link."""
 
     def plant(levels: int) -> Path:
-        folder = os.open(top, os.O_RDONLY)
+        folder = os.open(root, os.O_RDONLY)
         for _level in range(levels):
             os.mkdir("a", dir_fd=folder)
             os.mkdir("b", dir_fd=folder)
@@ -136,47 +137,47 @@ def deep():
             os.close(folder)
             folder = inner
         os.mknod("file", dir_fd=folder)
-        os.symlink(top.parent, "link", dir_fd=folder)
+        os.symlink(root.parent, "link", dir_fd=folder)
         os.close(folder)
-        return top
+        return root
 
     # A disk takes seconds for so many folders.
-    (top := Path(mkdtemp(dir="/dev/shm"), "top")).mkdir()
+    (root := Path(mkdtemp(dir="/dev/shm"), "top")).mkdir()
     limits = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (1024, limits[1]))
     yield plant
     resource.setrlimit(resource.RLIMIT_NOFILE, limits)
-    subprocess.run(["rm", "-rf", top.parent], check=True)
+    subprocess.run(["rm", "-rf", root.parent], check=True)
 
 
 def test_tree_deeper_than_any_path_is_handed_over_and_removed(deep) -> None:
-    handle, before = os.open(top := deep(2100), os.O_RDONLY), len(os.listdir("/proc/self/fd"))
+    handle, before = os.open(root := deep(2100), os.O_RDONLY), len(os.listdir("/proc/self/fd"))
     assert len({one.st_ino for _path, one in _owners.entries(handle, bool)}) == 2 * 2100 + 1
     assert len(os.listdir("/proc/self/fd")) == before
     os.close(handle)
-    disk.remove(top)
-    assert os.listdir(top.parent) == []
+    disk.remove(root)
+    assert os.listdir(root.parent) == []
 
 
 def test_tree_deeper_than_python_calls_is_searched(deep) -> None:
-    top = deep(1100)
-    assert list(disk.links_below(str(top))) == [f"{top}/{'b/' * 1100}link"]
-    assert writable.has_files(str(top))
-    assert [name[-6:] for name, _digest in changes.in_folder(top.parent, ["top"])] == ["b/file", "b/link"]
+    root = deep(1100)
+    assert list(disk.links_below(str(root))) == [f"{root}/{'b/' * 1100}link"]
+    assert writable.has_files(str(root))
+    assert [name[-6:] for name, _digest in changes.in_folder(root.parent, ["top"])] == ["b/file", "b/link"]
 
 
 def test_walk_does_not_leave_by_a_folder_that_is_moved(deep) -> None:
-    handle = os.open(top := deep(100), os.O_RDONLY)
+    handle = os.open(root := deep(100), os.O_RDONLY)
     with pytest.raises(OSError, match="moved meanwhile"):
         for _folder, name in _trees.walk(handle):
             if name == "file":
-                (top / ("b/" * 90)).rename(top.parent / "out")
+                (root / ("b/" * 90)).rename(root.parent / "out")
     os.close(handle)
 
 
 def test_move_of_a_share_names_a_folder_that_is_too_deep(deep) -> None:
-    (share := (top := deep(600)).with_name("new")).mkdir()
-    with mirror.top(str(top)) as old, mirror.top(str(share)) as new:
+    (share := (root := deep(600)).with_name("new")).mkdir()
+    with mirror.top(str(root)) as old, mirror.top(str(share)) as new:
         mirror.begin(old, new, "old")
         with pytest.raises(ShareError, match=r"^b/b/.* more than 200 folders deep"):
             mirror.mirror(old, new, "old", last=False)
@@ -192,20 +193,52 @@ TREES = st.recursive(
 def test_both_walks_find_all_of_any_tree(tmp_path_factory: pytest.TempPathFactory, tree) -> None:
     def plant(place: Path, what):
         if isinstance(what, str):
-            place.touch() if what == "file" else place.symlink_to(top)
+            place.touch() if what == "file" else place.symlink_to(root)
             return
         place.mkdir(exist_ok=True)
         for name in sorted(what):
             yield str(place / name)
             yield from plant(place / name, what[name])
 
-    planted = list(plant(top := tmp_path_factory.mktemp("tree"), tree))
-    assert [one.path for one in _trees.below(str(top))] == planted
+    planted = list(plant(root := tmp_path_factory.mktemp("tree"), tree))
+    assert [one.path for one in _trees.below(str(root))] == planted
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(_trees, "_HELD", 2)
-        walked = _trees.walk(handle := os.open(top, os.O_RDONLY))
+        walked = _trees.walk(handle := os.open(root, os.O_RDONLY))
         assert sorted(f"{os.readlink(f'/proc/self/fd/{folder}')}/{name}" for folder, name in walked) == planted
     os.close(handle)
+
+
+HTACCESS = b"""RewriteEngine On
+RewriteCond %{HTTP_COOKIE} !logged_in [NC,OR]
+RewriteCond %{REQUEST_URI} ^/private/
+RewriteRule ^private/(.*)\\.pdf$ /login.php [R=302,L]
+Redirect 403 /secret
+<FilesMatch "\\.(log|txt)$">
+Require all denied
+</FilesMatch>
+AuthUserFile /etc/passwords
+"""
+
+
+@SEEDED
+@given(damaged(HTACCESS))
+def test_any_htaccess_is_read_to_its_end(content: bytes) -> None:
+    text = content.decode(errors="replace")
+    found = [*denials.denials(text), *denials.rewrites(text), *top.errors(text), *top.conditional(text)]
+    found += top.unfollowed(text, ["/private/a.pdf", "/a.txt"], ["/uploads"], [])
+    assert json.dumps([found, top.denied(text), top.password_files(text), top.concerns_assets(text)])
+
+
+def test_search_for_htaccess_files_tells_a_limited_number(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(search, "_MOST", 3)
+    with TemporaryDirectory() as root:
+        os.chmod(root, 0o755)
+        for number in range(9):
+            os.mkdir(f"{root}/{number}", 0o755)
+            Path(f"{root}/{number}/.htaccess").write_text("Require all denied")
+        found = search.search([search.Folder("shop", "", root, (), "")], [], "nobody", 60)
+    assert sorted(one.kind for one in found) == [*[denials.ALL] * 3, search.UNFINISHED]
 
 
 def test_library_that_catches_the_timeout_is_stopped_again() -> None:

@@ -7,8 +7,10 @@ from __future__ import annotations
 import asyncio
 import io
 import json
+import multiprocessing
 import os
 import socket
+import sys
 import tarfile
 import threading
 import time
@@ -37,6 +39,7 @@ from ha_web.releases.heartbeats import Heartbeats
 from ha_web.releases.line import Line
 from ha_web.releases.settings import Settings
 from ha_web.status.ask import ask
+from ha_web.storage import local_reads
 from ha_web.tail import Tail
 from ha_web.updates import orders
 from ha_web.web import cache_lock
@@ -210,6 +213,71 @@ def test_any_heartbeat_of_the_floating_address_leaves_an_election(udp, monkeypat
     assert heard.votes() == {"b": vote}
 
 
+@pytest.fixture
+def bricks(tmp_path: Path):
+    """As the host a, on which the service listens."""
+    (tmp_path / "v/bricks").mkdir(parents=True)
+    (tmp_path / "v/info").write_text("".join(f"brick-{n}={one}:x\n" for n, one in enumerate(HOSTS.values())))
+    for name, address in HOSTS.items():
+        (tmp_path / f"v/bricks/{address}:x").write_text(f"path={tmp_path}/{name}\nbrick-id={name}\n")
+    (tmp_path / "a/.glusterfs/indices/xattrop").mkdir(parents=True)
+    with socket.create_server((HOSTS["a"], 0)) as free:
+        pool = local_reads.Pool(str(tmp_path), free.getsockname()[1], HOSTS["a"], list(HOSTS.values()))
+    (
+        service := multiprocessing.get_context("fork").Process(target=local_reads.serve, args=(pool,), daemon=True)
+    ).start()
+
+    def listens() -> bool:
+        with socket.socket() as line:
+            return not line.connect_ex((pool.address, pool.port))
+
+    wait_for("the service", listens, 30)
+    yield pool
+    service.kill()
+    service.join()
+
+
+def test_local_users_get_few_threads_of_the_bricks_service_and_crowd_no_host_out(bricks, tmp_path: Path) -> None:
+    def call(host: str) -> socket.socket:
+        return socket.create_connection((bricks.address, bricks.port), 30, (HOSTS[host], 0))
+
+    with ExitStack() as stack:
+        peer, first, *_more = (stack.enter_context(call(host)) for host in "b" + 40 * "a")
+        assert first.recv(1) == b""
+
+        @SEEDED
+        @given(damaged(b"v other\n", b"v/folder\n"))
+        def feed(question: bytes) -> None:
+            calling, called = socket.socketpair()
+            with calling:
+                calling.sendall(question)
+                calling.shutdown(socket.SHUT_WR)
+                local_reads.answer(bricks, called, HOSTS["b"])
+
+        feed()
+        peer.sendall(b"v\n")
+        assert json.loads(peer.recv(4096)) == {f"{tmp_path}/b": True}
+
+
+def test_host_gets_the_word_of_another_for_its_own_brick(bricks, tmp_path: Path, monkeypatch) -> None:
+    leases, own, shares = local_reads.Leases(), bricks._replace(address=HOSTS["b"]), [local_reads.Share("v", "", "")]
+    with monkeypatch.context() as patch, pytest.raises(SystemExit):
+        # One round, however slow the machine is.
+        patch.setattr(local_reads, "LEASE_S", 60)
+        patch.setattr(time, "sleep", sys.exit)
+        leases.ask(own, HOSTS["a"], shares)
+    assert list(leases._said) == [(f"{tmp_path}/b", True)]
+    leases._note(own, shares, {"/another": True}, 1)
+    assert len(leases._said) == 1
+
+
+@pytest.mark.parametrize("text", ["RewriteRule a" + " " * 8000 + "," + " " * 8000, "<Files *.php>\n" * 1100], ids="ab")
+def test_no_htaccess_keeps_the_bricks_service_from_its_watchdog(text: str) -> None:
+    began = time.thread_time()
+    assert not local_reads._has_rules(text)
+    assert time.thread_time() - began < 1
+
+
 def provider(**api: str) -> base.Provider:
     directors = {"a": {"public_address": "192.0.2.1"}}
     return providers.connect({"api": {"address": "203.0.113.1", **api}, "host": "a", "directors": directors})
@@ -261,12 +329,11 @@ def test_receiver_of_alerts_that_drips_is_given_up(monkeypatch: pytest.MonkeyPat
 
 @pytest.mark.parametrize(("again", "pause_s", "seconds"), [(bytes(1 << 16), 0, 60), (b"x", 0.01, 0.4)], ids="ab")
 def test_endless_report_is_given_up(again: bytes, pause_s: float, seconds: float) -> None:
-    before = set(threading.enumerate())
     with endless(b"", again, pause_s) as port:
         nodes = [{"name": "a", "address": "127.0.0.1"}]
         [seen] = ask({"port": port, "sources": {"ipv4": "127.0.0.1"}, "cluster": {"nodes": nodes}}, seconds).values()
     assert seen.refused and ("gives no report" if seconds > 1 else "has not reported") in seen.error
-    wait_for("the end of the reading", lambda: set(threading.enumerate()) <= before, 30)
+    wait_for("the end of the reading", lambda: "fetch" not in str(threading.enumerate()), 30)
 
 
 def test_order_that_drips_is_given_up(monkeypatch: pytest.MonkeyPatch) -> None:

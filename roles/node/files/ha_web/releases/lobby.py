@@ -6,8 +6,9 @@ from __future__ import annotations
 
 import socket
 import time
-from collections import Counter
 from typing import NamedTuple
+
+from ansible_collections.lvs.ha_web.plugins.module_utils._bounded import yielding
 
 from .line import Line
 
@@ -31,7 +32,6 @@ class Lobby:
         return list(self._callers)
 
     def enter(self, connection: socket.socket, address: str) -> None:
-        """Where it is full, the address with the most callers loses its oldest."""
         try:
             self._callers[connection] = _Caller(
                 Line(connection, self._key, calls=False), address, time.monotonic() + _WAIT_S
@@ -39,8 +39,7 @@ class Lobby:
         except OSError:
             connection.close()
         if len(self._callers) > _MOST:
-            crowded = Counter(one.address for one in self._callers.values()).most_common(1)[0][0]
-            self._drop(next(one for one, caller in self._callers.items() if caller.address == crowded))
+            self._drop(yielding({one: caller.address for one, caller in self._callers.items()}))
 
     def admit(self, connection: socket.socket) -> Line | None:
         """Read what it has sent, without waiting. Return its line once it has shown the key."""

@@ -25,7 +25,7 @@ from itertools import islice
 from pathlib import Path
 from typing import NamedTuple
 
-from ansible_collections.lvs.ha_web.plugins.module_utils._bounded import message
+from ansible_collections.lvs.ha_web.plugins.module_utils._bounded import message, stream, yielding
 
 from ..systemd import Notifier
 from .mend import copy_of
@@ -36,11 +36,13 @@ LEASE_S = 3
 # Files that wait for healing. More take too long to look at each second.
 _MOST = 10000
 _LARGEST_HTACCESS = 16384
+# Any user of a host can call.
+_MOST_CALLERS, _LONGEST_LINE, _IDLE_S = 32, 1 << 20, 60
 _HANDLE_OF_FOLDER = re.compile(r"\.\./\.\./(\.\.|\w\w/\w\w/[\w-]{36}/[^/]+)")
 _SCRIPT = r"(ph(p|ar|t|tml?)(s|\d|\\d|\[[\ds-]+\])?[?*]?|pl|py|cgi|sh|jsp|aspx?|s?html?|exe)"
 _FOR_SCRIPTS = re.compile(
     rf"""(?im)^[ \t]*<files(match)? +(~ +)?["']?(\(\?i\))?(\*|(\^?\.[*+])?\\(?=\S*\$))\."""
-    rf"""({_SCRIPT}|\((\?i?:)?{_SCRIPT}(\|{_SCRIPT})*\))\$?["']? *>(\s*(?:(?!</files)\S))*\s*</files"""
+    rf"""({_SCRIPT}|\((\?i?:)?{_SCRIPT}(\|{_SCRIPT})*\))\$?["']? *>(?s:.*?)</files"""
 )
 # Access rules, redirects, and rewrite rules that ask for the visitor, refuse, redirect, or lead to a script.
 _PROTECTS = re.compile(
@@ -107,11 +109,10 @@ def answer(pool: Pool, connection: socket.socket, asker: str) -> None:
 
     A volume may be followed by a slash and a folder: then what this host's copy of that is.
     """
-    with suppress(OSError, ValueError), connection, connection.makefile(encoding="utf-8") as lines:
-        connection.settimeout(60)
-        while line := lines.readline(1 << 16):
+    with suppress(OSError, ValueError), connection:
+        while line := stream(connection, 1 << 16, _IDLE_S).readline().decode():
             found: dict[str, object] = {}
-            for word in line.split():
+            for word in dict.fromkeys(line.split()):
                 with suppress(OSError):
                     volume, _, folder = word.partition("/")
                     own = pool.brick(volume, pool.address)[0]
@@ -124,11 +125,17 @@ def answer(pool: Pool, connection: socket.socket, asker: str) -> None:
 
 
 def serve(pool: Pool) -> None:
+    callers: dict[socket.socket, str] = {}
     while True:
         # At boot the address may not be there yet.
         with suppress(OSError), socket.create_server((pool.address, pool.port)) as server:
             while True:
                 connection, (asker, _port) = server.accept()
+                callers = {one: address for one, address in callers.items() if one.fileno() >= 0} | {connection: asker}
+                if len(callers) > _MOST_CALLERS:
+                    del callers[dropped := yielding(callers)]
+                    with suppress(OSError):
+                        dropped.shutdown(socket.SHUT_RDWR)
                 threading.Thread(target=answer, args=(pool, connection, asker), daemon=True).start()
         time.sleep(_PAUSE_S)
 
@@ -144,19 +151,24 @@ class Leases:
         self._started = _now()
         self._said: dict[tuple[str, bool], float] = {}
 
-    def ask(self, pool: Pool, peer: str, shares: Iterable[Share]) -> None:
+    def ask(self, pool: Pool, peer: str, shares: Sequence[Share]) -> None:
         question = f"{' '.join(one.volume for one in shares)}\n".encode()
+        own = pool.address, 0
         while True:
-            with suppress(OSError, ValueError):
-                connection = socket.create_connection((peer, pool.port), LEASE_S, (pool.address, 0))
-                with connection, connection.makefile("rb") as lines:
-                    while True:
-                        asked = _now()
-                        connection.sendall(question)
-                        for verdict in message(lines.readline(1 << 20), {str: bool}).items():
-                            self._said[verdict] = max(asked, self._said.get(verdict, 0))
-                        time.sleep(_PAUSE_S)
+            with suppress(OSError, ValueError), socket.create_connection((peer, pool.port), LEASE_S, own) as connection:
+                while True:
+                    asked = _now()
+                    connection.sendall(question)
+                    said = message(stream(connection, _LONGEST_LINE, LEASE_S).readline(), {str: bool})
+                    self._note(pool, shares, said, asked)
+                    time.sleep(_PAUSE_S)
             time.sleep(_PAUSE_S)
+
+    def _note(self, pool: Pool, shares: Iterable[Share], said: dict[str, bool], asked: float) -> None:
+        for share in shares:
+            with suppress(OSError, KeyError):
+                brick = pool.brick(share.volume, pool.address)[0]
+                self._said[brick, said[brick]] = max(asked, self._said.get((brick, said[brick]), 0))
 
     def objection(self, brick: str) -> str:
         since = _now() - LEASE_S
@@ -181,7 +193,8 @@ def protects(htaccess: str) -> bool:
 
 @lru_cache(256)
 def _has_rules(text: str) -> bool:
-    return bool(_PROTECTS.search(_FOR_SCRIPTS.sub("", text)))
+    """Long runs of blanks would take the expressions longer than the watchdog waits."""
+    return bool(_PROTECTS.search(_FOR_SCRIPTS.sub("", re.sub(r"[ \t]{2,}", " ", text))))
 
 
 def judge(pool: Pool, share: Share, leases: Leases, mounts: Sequence[str]) -> tuple[str, str]:
