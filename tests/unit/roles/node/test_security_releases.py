@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import base64
 import io
 import json
 import random
@@ -15,7 +16,9 @@ import tempfile
 import threading
 import time
 import zipfile
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -23,6 +26,8 @@ from ansible_collections.lvs.ha_web.plugins.module_utils import _claim
 from ansible_collections.lvs.ha_web.plugins.module_utils._application import maintenance, php, turn, wordpress
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, ReleaseError
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.store import whole_archive
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._application import declaration
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._fields import Problems
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._release import dashboard
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._release.plan import refuse_minority
 from ha_web.monitor.figures import Reader
@@ -431,3 +436,55 @@ def test_no_answer_leads_to_another_branch(certificate: str, seed: int) -> None:
         with answering(certificate, OK + json.dumps({"offers": offers}).encode()) as asked, suppress(ReleaseError):
             due = [one["version"] for one in offers if one["response"] == "autoupdate"]
             assert asked.offers().minor == next((one for one in ("6.8.10", "6.8.2") if one in due), "")
+
+
+def test_the_owners_proxy_is_asked_for_a_tunnel(alone: Application, monkeypatch: pytest.MonkeyPatch) -> None:
+    for name in ("no_proxy", "NO_PROXY"):
+        monkeypatch.delenv(name, raising=False)
+
+    def refuse() -> bytes:
+        with proxy.accept()[0] as line, line.makefile("rb") as stream:
+            request = b"".join(iter(stream.readline, b"\r\n"))
+            line.sendall(b"HTTP/1.0 403 Not today\r\n\r\n")
+            return request
+
+    with socket.create_server(("127.0.0.1", 0)) as proxy, ThreadPoolExecutor() as pool:
+        proxy.settimeout(60)
+        told = {"HOST": "127.0.0.1", "PORT": proxy.getsockname()[1], "USERNAME": "ed", "PASSWORD": "a@b/c"}
+        code = "".join(f"define('WP_PROXY_{name}', {value!r});" for name, value in told.items())
+        Path(alone.folder("one"), "wp-config.php").write_text(code)
+        request = pool.submit(refuse)
+        with pytest.raises(ReleaseError, match="403 Not today"):
+            origin.Origin("https://api.invalid", "6.8.1", "", wishes(alone, "one").proxy).offers()
+    assert request.result().startswith(b"CONNECT api.invalid:443 ")
+    assert base64.b64encode(b"ed:a@b/c") in request.result()
+
+
+def test_wordpress_in_a_folder_of_its_release(alone: Application) -> None:
+    folder = Path(alone.folder("one"))
+    folder.rename(moved := folder.with_name("public"))
+    folder.mkdir()
+    moved.rename(folder / "public")
+    inner = replace(alone, public="public")
+    assert (wordpress.version(inner, "one"), wishes(inner, "one").not_installed) == ("6.8.1", "")
+    assert repacked(inner, core("6.8.3").zip).paths[:2] == ["public/index.php", "public/wp-admin"]
+
+
+@pytest.mark.parametrize(
+    ("keys", "installs", "problem"),
+    [
+        ({"kind": "wordpress"}, True, ""),
+        ({"kind": "wordpress-multisite", "dashboard_installs": True}, True, ""),
+        ({"kind": "wordpress", "dashboard_installs": True, "security_releases": False}, False, ""),
+        ({"kind": "bedrock"}, False, ""),
+        ({"kind": "bedrock", "security_releases": True}, True, "leaves WordPress to Composer"),
+        ({"security_releases": True}, True, "is for WordPress"),
+    ],
+)
+def test_the_key_and_the_kinds(keys: dict[str, object], installs: bool, problem: str) -> None:
+    problems = Problems()
+    [one] = declaration.read(problems, [{"name": "blog", "source": "blog", **keys}])
+    assert (one.security_releases, bool(one.list_updates)) == (installs, "kind" in keys)
+    assert [problem in str(found) for found in problems.found] == [True] * bool(problem)
+    if one.changeable:
+        assert f"'{str(installs).lower()}' === 'true'" in one.files["wp-content/mu-plugins/ha-web-installs.php"]
