@@ -22,6 +22,7 @@ BY_NAME = [
     '<Files "a.*">\nRequire all denied\n</Files>',
     "<FilesMatch ^a\\.(jpe?g|pdf|csv)$>\nOrder allow,deny\n</FilesMatch>",
     "<IfModule mod_authz_core.c>\n<Files ~ ^a\\.>\nDeny from all\n</Files>\n</IfModule>",
+    "<IfDefine !OPEN>\n<Files a.*>\nRequire all denied\n</Files>\n</IfDefine>",
     f"<Files a.*>\nRequire ip {FRIEND}\n</Files>",
     f"<Files a.*>\nOrder deny,allow\nDeny from all\nAllow from {FRIEND}\n</Files>",
     f"<Files a.*>\n{PASSWORD}\n</Files>",
@@ -62,6 +63,7 @@ USUAL = [
     "".join(f"<Files {name}>\n{SHUT}\n</Files>\n" for name in (".user.ini", "readme.html", "xmlrpc.php")),
     f'<FilesMatch "\\.(engine|inc|install|yml)(~|\\.bak)?$|^(Entries.*|Root)$">\n{SHUT}\n</FilesMatch>\n'
     'RewriteRule "/\\.|^\\.(?!well-known/)" - [F]',
+    f'<FilesMatch "^.*(error_log|php.ini|\\.[hH][tT][aApP].*)$">\n{SHUT}\n</FilesMatch>',
     f"<Files wp-login.php>\nRequire ip {FRIEND}\n</Files>",
     "RewriteRule ^wp-admin/includes/ - [F]\nRewriteRule !^wp-includes/ - [S=1]\n"
     "RewriteRule ^wp-includes/[^/]+\\.php$ - [F]\nRewriteRule (^|.*/)\\.(git|svn)/.* - [F]",

@@ -235,15 +235,19 @@ def refused_without_a_change(desk: Desk, *arguments: str) -> str:
 
 
 @pytest.mark.step
-def test_deploy_warns_of_an_open_folder(desk: Desk) -> None:
+def test_guard_closes_and_one_written_by_hand_is_told(desk: Desk) -> None:
     desk.run("restore", "--extra-vars=node=web2")
     (FOLDER / "shop/public/private").mkdir()
-    for name, text in {".htaccess": "RedirectMatch 403 key\n", "key.txt": "open"}.items():
+    for name, text in {".htaccess": "RedirectMatch 403 key\n", "key.txt": "open", "list.txt": "open"}.items():
         (FOLDER / "shop/public/private" / name).write_text(text)
     commit("6")
     said = desk.run("deploy", ONLY_SHOP)
-    assert ask(desk, "web2", "/private/key.txt") == "open"
-    assert re.search(r"\[WARNING\]: [^\[]*/private", said), said
+    assert "403 Forbidden" in ask(desk, "web2", "/private/key.txt")
+    assert "/private" not in said
+    # A release with this rule would be refused.
+    desk.cluster.run(
+        "web2", "echo 'RewriteRule ^private/l+ist - [F]' >>/srv/applications/shop/current/public/.htaccess"
+    )
     desk.cluster.run("web2", "systemctl is-active ha-web-htaccess.timer && systemctl start ha-web-htaccess")
     desk.monitor.wait_until("the open folder", lambda state: "htaccess_ignored" in codes(state), 120)
 

@@ -22,10 +22,14 @@ _MOST = 30
 
 
 def obstacles(host: Mapping[str, Any]) -> Iterator[str]:
-    """Yield why the whole site would stop answering."""
+    """Yield why the whole site would stop answering, or a login."""
     if _is_new(host):
         text = _top(host)
-        for words in [*top.errors(text), *["keeps strangers out of the whole site"] * ("" in top.denied(text))]:
+        whole = ["keeps strangers out of the whole site"] * ("" in top.denied(text))
+        lost = [
+            f"takes passwords from {x}, which is missing" for x in top.password_files(text) if not os.path.exists(x)
+        ]
+        for words in [*top.errors(text), *whole, *lost][:1]:
             yield (
                 f'Application "{host["name"]}": the .htaccess at its top {words}. So far that file was ignored, and '
                 "from now on it says who gets in. First deploy a release without those lines; or, to apply it as it "

@@ -201,6 +201,8 @@ def _spares_assets(section: str) -> bool:
     pattern, is_expression = _pattern(section)
     if section.lower().startswith(DRUPAL) or re.fullmatch(r"(\^\\|\^?\\?)\.ht\w*\$?|\^\\\.[^|]*", pattern):
         return True
+    # Apache's own files, in any spelling.
+    pattern = re.sub(r"(?i)\\\.\(?(ht|\[hh\]\[tt\])[^|$]*", ".hta", pattern)
     # Its names end in an extension that it spells out.
     open_end = r"[.\]w][*+?]\)*(\||\$|$)|\(\?[!<]|\[\^" if is_expression else r"[*?\]]$"
     closed_end = not is_expression or re.search(r"(\$|\.\w{3,})\)*$", pattern)

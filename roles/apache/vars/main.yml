@@ -35,8 +35,9 @@ __apache_modules:
 
 # All that an .htaccess can say where PHP can write. With <If>, handlers or rewrite rules it could run a script.
 __apache_access_directives:
-  [Require, Order, Allow, Deny, AuthType, AuthName, AuthUserFile, AuthBasicProvider, <RequireAll, <RequireAny,
-   <RequireNone, <Files, <FilesMatch, <Limit, <LimitExcept, <IfModule, <IfVersion]
+  [Require, Order, Allow, Deny, AuthType, AuthName, AuthUserFile, AuthBasicProvider, AuthMerging, <RequireAll,
+   <RequireAny, <RequireNone, <Files, <FilesMatch, <Limit, <LimitExcept, <IfModule, <IfVersion, <IfDefine, <IfFile,
+   <IfDirective, <IfSection]
 
 __apache_health_path: /health
 __apache_trusted: "{{ ['127.0.0.1', '::1', __apache_config.queue_source] + apache_trusted_proxies }}"

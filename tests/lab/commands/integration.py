@@ -31,7 +31,7 @@ _NO_TESTS_COLLECTED = 5  # pytest's exit code
 _DIFFERENT = ("adopted", "fence", "firewall", "keepalived", "keepalived_globals")
 _ALIKE = (
     *("application", "exposure", "keepalived_urls", "nginx", "page_digest", "php"),
-    *("proxies", "sites", "traffic", "users"),
+    *("private", "proxies", "sites", "traffic", "users"),
 )
 _OF_THE_RELEASE = [f"tests/integration/test_{name}.py" for name in (_DIFFERENT + _ALIKE if SOAK else _DIFFERENT)]
 
