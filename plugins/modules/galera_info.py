@@ -32,9 +32,10 @@ options:
       - V(secrets) returns the key and the secret of the cluster, so the task needs C(no_log).
       - V(position) has MariaDB, which must be stopped, recover its last transaction after a crash.
       - V(tables) returns the tables that do not replicate, and those without a primary key.
+      - V(engines) returns what the member has of each table that does not replicate.
     type: list
     elements: str
-    choices: [secrets, position, tables]
+    choices: [secrets, position, tables, engines]
     default: []
 extends_documentation_fragment:
   - lvs.ha_web.platform.linux
@@ -68,7 +69,8 @@ stuck:
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lvs.ha_web.plugins.module_utils._galera import state
-from ansible_collections.lvs.ha_web.plugins.module_utils._galera.sql import GaleraError
+from ansible_collections.lvs.ha_web.plugins.module_utils._galera.engines import unreplicated
+from ansible_collections.lvs.ha_web.plugins.module_utils._galera.sql import GaleraError, Server
 
 
 def main() -> None:
@@ -78,7 +80,12 @@ def main() -> None:
             "host": {"type": "str", "required": True},
             "vip": {"type": "str", "default": ""},
             "wait": {"type": "int", "default": 0},
-            "also": {"type": "list", "elements": "str", "choices": ["secrets", "position", "tables"], "default": []},
+            "also": {
+                "type": "list",
+                "elements": "str",
+                "choices": ["secrets", "position", "tables", "engines"],
+                "default": [],
+            },
         },
         supports_check_mode=True,
     )
@@ -95,6 +102,8 @@ def main() -> None:
         found["recovered"] = "position" in also
         if "tables" in also and found["serving"]:
             found |= state.tables()
+        if "engines" in also and found["serving"]:
+            found["engines"] = [one.describe() for one in unreplicated(Server.local())]
     except (GaleraError, OSError) as error:
         module.fail_json(msg=str(error))
     module.exit_json(changed=False, **found)

@@ -6,8 +6,11 @@ from __future__ import annotations
 
 import os
 import random
+import struct
 
 import pytest
+from ansible_collections.lvs.ha_web.plugins.module_utils._galera.engines import unreplicated
+from ansible_collections.lvs.ha_web.plugins.module_utils._galera.sql import Server
 
 SEEDS = [int(one) for one in os.environ.get("SEEDS", "").split()] or [1, 2]
 NAMES = [
@@ -63,7 +66,45 @@ def binary(draw):
     return f"x'{draw.randbytes(draw.choice([0, 1, 16, 200])).hex()}'"
 
 
+def real(draw, form):
+    """Any bits, and the ends of the range."""
+    size = struct.calcsize(form)
+    least, most = (1).to_bytes(size, "big"), {4: b"\x7f\x7f", 8: b"\x7f\xef"}[size].ljust(size, b"\xff")
+    [number] = struct.unpack(form, draw.choice([least, most, *[draw.randbytes(size)] * 6]))
+    return f"{number if number - number == 0 else -0.0:.17e}"
+
+
+def shape(draw):
+    points = [f"POINT({draw.random()}, {draw.random()})" for _corner in range(3)]
+    return f"LINESTRING({', '.join([*points, points[0]])})"
+
+
 TYPES = {
+    **{f"{size}INT": lambda draw: draw.randint(-128, 127) for size in ("TINY", "SMALL", "MEDIUM", "")},
+    "INT(8) ZEROFILL": lambda draw: draw.randrange(999),
+    "FLOAT": lambda draw: real(draw, ">f"),
+    "FLOAT UNSIGNED ZEROFILL": lambda draw: draw.uniform(0, 1e7),
+    "DOUBLE(30, 20)": lambda draw: draw.uniform(-1e9, 1e9),
+    "REAL": lambda draw: real(draw, ">d"),
+    "BIT(64)": lambda draw: draw.getrandbits(64),
+    "DATE": lambda draw: draw.choice(["'0000-00-00'", "'2026-00-31'", "'1000-01-01'"]),
+    "TIME(6)": lambda _draw: "'-00:00:00.000001'",
+    "BINARY(200)": binary,
+    **dict.fromkeys(("TINYBLOB", "MEDIUMBLOB", "LONGBLOB"), binary),
+    **dict.fromkeys(("TINYTEXT", "MEDIUMTEXT", "LONGTEXT", "CHAR(120)"), text),
+    "TINYTEXT CHARSET latin1": lambda draw: f"_latin1 {binary(draw)}",
+    # Both are one character in Unicode.
+    "VARCHAR(9) CHARSET cp932": lambda draw: draw.choice(["_cp932 x'8790'", "_cp932 x'81e0'"]),
+    "ENUM('2', '1', 'NULL')": lambda draw: draw.randint(1, 3),
+    f"SET({', '.join(repr(str(one)) for one in range(64))})": lambda draw: draw.getrandbits(64),
+    "INET4": lambda draw: f"'192.0.2.{draw.randrange(256)}'",
+    "POINT": lambda draw: f"ST_GeomFromText('POINT({draw.random()} 1)', 4326)",
+    "LINESTRING": shape,
+    "POLYGON": lambda draw: f"POLYGON({shape(draw)})",
+    "MULTIPOINT": lambda _draw: "MULTIPOINT(POINT(1, 2))",
+    "MULTILINESTRING": lambda draw: f"MULTILINESTRING({shape(draw)})",
+    "MULTIPOLYGON": lambda draw: f"MULTIPOLYGON(POLYGON({shape(draw)}))",
+    "GEOMETRYCOLLECTION": lambda draw: f"GEOMETRYCOLLECTION({shape(draw)})",
     "BIGINT": lambda draw: draw.choice([-(2**63), 0, draw.getrandbits(62)]),
     "BIGINT UNSIGNED": lambda draw: 2**64 - 1 - draw.randrange(3),
     "DECIMAL(65, 30)": lambda draw: f"-{draw.getrandbits(100)}.{draw.getrandbits(90)}",
@@ -135,3 +176,43 @@ def test_restored_database_equals_the_one_that_was_backed_up(site, seed):
     site.members.empty()
     assert "WARNING" not in site.restore()
     assert [site.content(member=one) for one in (1, 2)] == [before] * 2
+
+
+def holds(engine, kind):
+    """MEMORY has no long values, and CSV keeps text."""
+    if engine == "CSV":
+        return kind in ("INT", "BIGINT", "DECIMAL(65, 30)", "DATETIME(6)", "LONGTEXT")
+    return engine != "MEMORY" or not any(
+        one in kind for one in ("TEXT", "BLOB", "JSON", "GEO", "POINT", "LINE", "POLY")
+    )
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_each_type_in_each_engine_reaches_all_members_and_comes_back_bit_for_bit(site, seed):
+    draw, types, looks = random.Random(seed), dict(TYPES), []
+    if site.sql("SELECT VERSION()") >= "11.7":
+        types["VECTOR(2)"] = lambda draw: f"x'{struct.pack('<2f', draw.random(), draw.random()).hex()}'"
+    with site.members.unguarded():
+        for engine in ("InnoDB", "MyISAM", "Aria", "MEMORY", "CSV"):
+            kinds = {f"c{number}": kind for number, kind in enumerate(types) if holds(engine, kind)}
+            columns = ", ".join(f"{name} {kind}{' NOT NULL' * (engine == 'CSV')}" for name, kind in kinds.items())
+            nulls = 0 if engine == "CSV" else 0.1
+            rows = (
+                ", ".join("NULL" if draw.random() < nulls else str(types[kind](draw)) for kind in kinds.values())
+                for _row in range(40)
+            )
+            site.write(
+                f"CREATE TABLE {engine} ({columns}) ENGINE={engine}; INSERT {engine} VALUES ({'), ('.join(rows)})"
+            )
+            # A table of one engine and form, whose checksum is of the stored bytes.
+            looks.append(
+                f"CREATE TEMPORARY TABLE x ENGINE=InnoDB SELECT * FROM {engine}; CHECKSUM TABLE x; DROP TABLE x"
+            )
+    before = site.write(";".join(looks))
+    for one in unreplicated(Server.local()):
+        one.convert()
+    assert site.everywhere(";".join(looks)) == before
+    assert "WARNING" not in site.back_up() + site.prove()
+    site.members.empty()
+    assert "WARNING" not in site.restore()
+    assert site.everywhere(";".join(looks)) == before

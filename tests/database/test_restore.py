@@ -4,13 +4,17 @@
 
 from __future__ import annotations
 
+import gzip
 import subprocess
 from pathlib import Path
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.module_utils._backup import database, scratch
+from ansible_collections.lvs.ha_web.plugins.module_utils._backup import database, jobs, scratch
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.model import BackupError, Settings
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.restic import opened
+from ansible_collections.lvs.ha_web.plugins.module_utils._galera import export
+from ansible_collections.lvs.ha_web.plugins.module_utils._galera.schema import Schema
+from ansible_collections.lvs.ha_web.plugins.module_utils._galera.sql import GaleraError, Server
 from lab.galera import RefusedError
 
 WIDE = ", ".join(f"c{n} VARCHAR(63)" for n in range(45))
@@ -119,11 +123,11 @@ def test_definer_of_a_former_web_server_becomes_that_of_a_present_one(site):
 
 
 def test_what_a_backup_lacks_is_a_finding_until_it_is_mended(site):
-    site.write("CREATE TABLE `a,b` (id INT PRIMARY KEY) ENGINE=MyISAM; INSERT INTO `a,b` VALUES (1)", 2)
+    site.write("CREATE TABLE `a,b` (id INT PRIMARY KEY) ENGINE=MyISAM")
     site.write("CREATE TABLE gone (id INT); CREATE VIEW broken AS SELECT id FROM gone; DROP TABLE gone")
     for said in (site.back_up(), site.prove(), str(site.backups("look")["problems"])):
         assert "may lack rows of shop.a,b" in said
-        assert "ENGINE=InnoDB" in said
+        assert "Run site" in said
         assert "lacks the view shop.broken" in said
     assert Path(site.settings["figures"]).read_text().count("ha_web_backup_gap{") == 2
     site.write("DROP VIEW broken; DROP TABLE `a,b`; CREATE TABLE t (id INT PRIMARY KEY)")
@@ -131,11 +135,71 @@ def test_what_a_backup_lacks_is_a_finding_until_it_is_mended(site):
     assert not site.backups("look")["problems"]
 
 
-def test_memory_table_is_no_finding(site):
-    """Wordfence has one."""
-    site.write("CREATE TABLE counts (id INT PRIMARY KEY) ENGINE=MEMORY; INSERT INTO counts VALUES (1)")
-    assert "WARNING" not in site.back_up() + site.prove()
-    assert not site.backups("look")["problems"]
+PLACES = """CREATE TABLE places (id INT PRIMARY KEY, latitude FLOAT, amount FLOAT);
+INSERT INTO places VALUES (1, 52.520008, 12345.67), (2, 139.691706, 1234567)"""
+
+
+def test_floats_come_back_from_the_dump_before_an_import_by_the_plain_client(site):
+    site.write(f"{PLACES}; CREATE TRIGGER g BEFORE INSERT ON places FOR EACH ROW SET NEW.amount = 0")
+    saved = site.load("CREATE TABLE other (id INT PRIMARY KEY);", "save").rpartition(" ")[2]
+    site.write(PLACES)
+    site.sql(f"USE crm; {gzip.decompress(Path(saved).read_bytes()).decode()}")
+    assert len(set(site.everywhere("CHECKSUM TABLE shop.places, crm.places").split()[1::2])) == 1
+
+
+@pytest.mark.parametrize(
+    ("written", "spoilt"), [(b"1234567e0", b"1234570e0"), (b"(2,", b"(3,"), (b",1234567e0", b",NULL")]
+)
+def test_proof_fails_where_a_value_comes_back_as_another(site, monkeypatch, written, spoilt):
+    site.write(PLACES)
+    dump = export.dump
+    back_up(site, monkeypatch, lambda *given: (one.replace(written, spoilt) for one in dump(*given)))
+    with pytest.raises(RefusedError, match=r"shop\.places has another checksum"):
+        site.prove()
+    assert "WARNING, rows were altered: shop.places" in site.restore()
+
+
+def test_backup_without_checksums_is_proved_and_restored(site, monkeypatch):
+    """As release 0.6.0 made them."""
+    site.write(SHOP)
+    before = site.content()
+    options = ["--single-transaction", "--routines", "--events", "--dump-history", "--hex-blob", "--no-tablespaces"]
+
+    def dump(schema, _without):
+        yield subprocess.check_output(
+            [*schema.server.command("mariadb-dump"), *options, "--max-allowed-packet=1G", "shop"]
+        )
+
+    back_up(site, monkeypatch, dump)
+    assert "can be restored: 8 rows" in site.prove()
+    assert "WARNING" not in site.restore()
+    assert site.content() == before
+
+
+def back_up(site, monkeypatch, dump):
+    monkeypatch.setattr(export, "dump", dump)
+    jobs.back_up(Settings(**site.settings), print, "")
+
+
+def test_checksums_are_of_the_moment_of_the_rows(site):
+    site.write("CREATE TABLE a (n INT); CREATE TABLE b (n INT); INSERT INTO a VALUES (0); INSERT INTO b VALUES (0)")
+    pieces = []
+    for piece in export.dump(Schema(Server.local(), "shop")):
+        pieces.append(piece)
+        site.write("UPDATE a SET n = n + 1; INSERT INTO b VALUES (1)")
+    assert "WARNING" not in site.load(b"".join(pieces), "drop")
+    assert site.everywhere("SELECT * FROM a, b") == "0\t0"
+
+
+@pytest.mark.parametrize("what", ["QUERY", "CONNECTION"])
+def test_dump_that_is_broken_off_fails(site, what):
+    site.write("CREATE TABLE t (id INT PRIMARY KEY, a TEXT); INSERT INTO t SELECT seq, SPACE(4000) FROM seq_1_to_5000")
+    pieces = export.dump(Schema(Server.local(), "shop"))
+    next(one for one in pieces if one.startswith(b"INSERT"))
+    reading = site.sql("SELECT id FROM information_schema.processlist WHERE info LIKE 'SELECT SQL_NO_CACHE%'")
+    site.sql(f"KILL {what} {reading}")
+    with pytest.raises(GaleraError):
+        list(pieces)
 
 
 def test_slow_repository_holds_no_lock_in_the_database(site):

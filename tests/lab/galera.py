@@ -56,11 +56,14 @@ class Members:
     def __init__(self, count: int) -> None:
         self.numbers = range(1, count + 1)
 
+    def socket(self, member: int) -> str:
+        """Return where root reaches a member."""
+        return layout.SOCKET if member == 1 else f"{_HOME}/{member}/socket"
+
     def client(self, member: int = 1, user: str = "root") -> list[str]:
         """Return the command of a client."""
-        socket = layout.SOCKET if member == 1 else f"{_HOME}/{member}/socket"
         network = [f"--host=192.0.2.{member}", f"--password={user}", "--skip-ssl"]
-        login = [f"--user={user}", *([f"--socket={socket}"] if user == "root" else network)]
+        login = [f"--user={user}", *([f"--socket={self.socket(member)}"] if user == "root" else network)]
         return ["mariadb", "--no-defaults", *login, "--default-character-set=utf8mb4", "--max-allowed-packet=1G"]
 
     def sql(self, statements: str, member: int = 1, user: str = "root") -> str:
@@ -77,6 +80,18 @@ class Members:
         with suppress(RefusedError):
             return self.sql("SHOW STATUS LIKE 'wsrep_local_state_comment'", member).endswith("Synced")
         return False
+
+    @contextmanager
+    def unguarded(self) -> Iterator[None]:
+        """Meanwhile members take rows of any engine, as those of release 0.6.0 do."""
+        mode = self.sql("SELECT @@wsrep_mode")
+        try:
+            for one in self.numbers:
+                self.sql("SET GLOBAL wsrep_mode = ''", one)
+            yield
+        finally:
+            for one in self.numbers:
+                self.sql(f"SET GLOBAL wsrep_mode = '{mode}'", one)
 
     def empty(self) -> None:
         """Begin the databases anew."""

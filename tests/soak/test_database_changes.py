@@ -179,7 +179,8 @@ def test_removed_lines_drop_the_user_and_keep_the_database(site: Site) -> None:
 
 
 def test_audit_finds_a_table_that_does_not_replicate(site: Site) -> None:
-    site.database.sql("db1", "CREATE TABLE old.search (a INT) ENGINE=MyISAM")
+    """The writer converts all others by itself."""
+    site.database.sql("db1", "CREATE TABLE old.search (a INT) ENGINE=MERGE")
     assert "old.search" in site.refused("audit")
     site.database.sql("db1", "DROP TABLE old.search")
 

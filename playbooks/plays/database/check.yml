@@ -22,6 +22,14 @@
       register: ha_web_former_member
       when: "'ha_web_former_database' in group_names"
 
+    - name: Check that a former member takes no rows along
+      lvs.ha_web.assert:
+        that: not (ha_web_former_member.serving and ha_web_former_member.own_rows)
+        fail_msg: >-
+          {{ inventory_hostname }} has rows that do not replicate, in {{ ha_web_former_member.own_rows | join(', ') }}.
+          Nothing was changed. Keep it in the group database for one run, which sends them to the others.
+      when: "'ha_web_former_database' in group_names and ha_web_topology.database.members | length > 0"
+
     - name: Check the members
       ansible.builtin.include_role:
         name: lvs.ha_web.mariadb

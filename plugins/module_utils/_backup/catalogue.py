@@ -37,7 +37,7 @@ OTHERS_KEPT_DAYS = 14
 GAPS = {
     "engine": (
         "The backup may lack rows of {}: engines other than InnoDB keep rows on the member that wrote them.",
-        "Dump such a table on that member, drop it, and load it with ENGINE=InnoDB.",
+        "Run site, which converts it.",
     ),
     "view": (
         "The backup lacks the view {}, which refers to what is gone or not declared.",

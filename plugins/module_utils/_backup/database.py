@@ -9,6 +9,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import closing, contextmanager
 from typing import IO
 
+from .._galera import export
 from .._galera.schema import TABLES, Schema
 from .._galera.sql import GaleraError, Server
 from . import scratch
@@ -51,7 +52,7 @@ def dump(restic: Restic, name: str, without: Sequence[str] = ()) -> Iterator[IO[
     """
     folder = str(restic.settings.path("tmp"))
     with tempfile.TemporaryFile(dir=folder) as spool:
-        with _read(restic, name) as schema, closing(schema.dump(without)) as pieces:
+        with _read(restic, name) as schema, closing(export.dump(schema, without)) as pieces:
             for piece in pieces:
                 if scratch.room(folder) < len(piece):
                     text = (

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Restores a backup's dumps as a restore does, into a server with the members' settings, and counts their rows."""
+"""Restores a backup's dumps as a restore does, into a server with the members' settings, and compares their rows."""
 
 from __future__ import annotations
 
@@ -57,6 +57,7 @@ def _restore(work: Import) -> None:
         raise GaleraError(f"the dump of {schema.name} fails: {str(error).splitlines()[0]}") from None
     if work.altered:
         raise GaleraError(f"rows of {schema.name} come back altered: {work.altered[0]}")
+    # A dump of release 0.6.0 or before has no checksums.
     versioned = schema.versioned()
     tables = [one.name for one in schema.entries(*TABLES) if one.kind == "TABLE"]
     counts = (f"SELECT COUNT(*) FROM {schema.qualified(x)}{' FOR SYSTEM_TIME ALL' * (x in versioned)};" for x in tables)

@@ -19,6 +19,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from . import definitions, dump, overwritten
+from .contents import SETTINGS
 from .definitions import Definers
 from .layout import MEMBER, STAGING
 from .loader import Loader, loader
@@ -107,9 +108,19 @@ class Import:
         harmless = {f"Data truncated for column '{name}'" for name in (staging.enums() if warnings else ())}
         altered = [one for one in warnings if re.sub(r" at row \d+$", "", one) not in harmless]
         self.altered = [one.replace(staging.name, self.target.name) for one in altered]
+        self.altered += self._differing(staging)
         if not self.backup:
             _refuse_losses(altered, waiting, staging.other_engines())
         staging.drop(staging.entries("TRIGGER", "EVENT"))
+
+    def _differing(self, staging: Schema) -> list[str]:
+        """Compare with what the server had when the backup was made."""
+        known = self.summary.checksums
+        with staging.server.session() as session:
+            session.ask(SETTINGS)
+            found = {one.table: one.checksum(session) for one in staging.contents() if one.table in known}
+        differing = (table for table, checksum in known.items() if found.get(table) != checksum)
+        return [f"{self.target.name}.{table} has another checksum than when it was backed up" for table in differing]
 
     def _replace(self, staging: Schema, loading: Loader) -> None:
         self.target.create()

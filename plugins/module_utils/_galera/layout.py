@@ -47,5 +47,9 @@ NOT_BACKED_UP = (SCHEDULER_DATABASE, SESSIONS_DATABASE)
 # Backups are made as this user. A dump has the routines only if it can read their table.
 BACKUP_USER, ROUTINES = "ha_web_backup", "mysql.proc"
 SYSTEM_DATABASES = ("mysql", "sys", "performance_schema", "information_schema")
-# Galera replicates the first, and nobody expects rows of the second to last.
-SAFE_ENGINES = ("InnoDB", "MEMORY")
+# In wsrep_mode. A member then refuses to change rows that Galera would not replicate, except in temporary tables.
+ONLY_INNODB = "DISALLOW_LOCAL_GTID"
+# Begins the line of a dump that has a table's name and checksum, as JSON.
+CHECKSUM_MARK = b"-- Table, rows and checksum: "
+# Engines whose rows are elsewhere, and in no dump.
+WITHOUT_ROWS = ("MRG_MYISAM", "MERGE", "FEDERATED", "BLACKHOLE", "CONNECT", "SPIDER", "SPHINX", "OQGRAPH")

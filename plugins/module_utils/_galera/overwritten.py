@@ -10,6 +10,7 @@ import tempfile
 import time
 
 from .._atomic_write import flush, make_folder
+from .export import dump
 from .layout import OVERWRITTEN
 from .schema import Schema
 from .sql import GaleraError
@@ -22,7 +23,7 @@ def save(database: Schema) -> str:
         make_folder(OVERWRITTEN, 0o700)
         with tempfile.NamedTemporaryFile(dir=OVERWRITTEN, prefix=".") as file:
             with gzip.open(file.name, "wb", compresslevel=1) as packed:
-                packed.writelines(database.dump())
+                packed.writelines(dump(database))
             flush(file.name)
             os.link(file.name, saved)
         flush(OVERWRITTEN)

@@ -1,25 +1,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Lists, dumps, drops and moves what a database has. All writes wait for DDL, so each statement does little."""
+"""Lists, drops and moves what a database has. All writes wait for DDL, so each statement does little."""
 
 from __future__ import annotations
 
 import re
-import subprocess
-import tempfile
-from collections.abc import Generator, Iterable
+from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import IO, NamedTuple, cast
+from typing import NamedTuple
 
-from .layout import SAFE_ENGINES
+from .contents import Column, Contents
+from .layout import WITHOUT_ROWS
 from .sql import GaleraError, Server, identifier, literal
 
 TABLES = ("TABLE", "SEQUENCE")
-# All of a database, as it was at one moment. Small tables come first: those are the ones that get truncated meanwhile.
-_DUMP_OPTIONS = (
-    *("--single-transaction", "--routines", "--events", "--dump-history", "--hex-blob", "--no-tablespaces"),
-    *("--order-by-size", "--skip-dump-date", "--max-allowed-packet=1G"),
-)
+_IN_ORDER = " ORDER BY ordinal_position"
 _RENAMED_AT_ONCE = 10
 _LONG_S = 86400
 # Its table, column, function or definer is gone, or may not be read.
@@ -59,9 +54,9 @@ class Schema:
         return [Entry(*row) for row in self.server.query(";".join(asked)) if not kinds or row[0] in kinds]
 
     def other_engines(self) -> list[str]:
-        """Return the tables that Galera does not replicate, and whose rows are meant to last."""
+        """Return the tables that Galera does not replicate."""
         found = self._ask("table_name, engine", "tables", "table_schema")
-        return sorted(name for name, engine in found if engine not in (*SAFE_ENGINES, "NULL"))
+        return sorted(name for name, engine in found if engine not in ("InnoDB", "NULL"))
 
     def versioned(self) -> set[str]:
         """Return the tables that keep their history."""
@@ -88,28 +83,25 @@ class Schema:
         """Return the names of such columns."""
         return {name for name, kind in self._ask("column_name, data_type", "columns", "table_schema") if kind == "enum"}
 
-    def dump(self, without: Iterable[str] = ()) -> Generator[bytes, None, None]:
-        """Yield it in pieces. Whether it is whole is known at its end."""
-        ignored = (f"--ignore-table={self.name}.{one}" for one in without)
-        command = [*self.server.command("mariadb-dump"), *_DUMP_OPTIONS, *ignored, "--", self.name]
-        with tempfile.TemporaryFile(dir="/dev/shm") as errors:
-            with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors) as process:
-                try:
-                    while piece := cast(IO[bytes], process.stdout).read(1 << 20):
-                        yield piece
-                except BaseException:
-                    process.kill()
-                    raise
-            if process.returncode:
-                errors.seek(0)
-                raise GaleraError(errors.read().decode(errors="replace").strip()[-500:])
+    def contents(self) -> list[Contents]:
+        """Return the tables that have rows of their own. Small ones come first: those are truncated during a dump."""
+        columns: dict[str, list[Column]] = {}
+        asked = "table_name, column_name, data_type, character_set_name, generation_expression"
+        for table, *column in self.server.query(self._select(asked, "columns", "table_schema") + _IN_ORDER):
+            columns.setdefault(table, []).append(Column(*column))
+        tables = self._select("table_name, table_type, engine", "tables", "table_schema") + " ORDER BY data_length, 1"
+        return [
+            Contents.of(self.name, name, columns.get(name, []), kind == "SYSTEM VERSIONED")
+            for name, kind, engine in self.server.query(tables)
+            if kind not in ("VIEW", "SEQUENCE") and engine.upper() not in WITHOUT_ROWS
+        ]
 
     def drop(self, entries: Iterable[Entry]) -> None:
-        self._change(f"DROP {kind} IF EXISTS {self.qualified(name)}" for kind, name in entries)
+        self.change(f"DROP {kind} IF EXISTS {self.qualified(name)}" for kind, name in entries)
 
     def remove(self) -> None:
         self.drop(self.entries(*TABLES))
-        self._change([f"DROP DATABASE IF EXISTS {identifier(self.name)}"])
+        self.change([f"DROP DATABASE IF EXISTS {identifier(self.name)}"])
 
     def move_tables(self, target: Schema) -> None:
         """They must have no triggers. A default names its sequence with the database, and does not follow it."""
@@ -121,12 +113,12 @@ class Schema:
         ]
         moves = [f"{self.qualified(one.name)} TO {target.qualified(one.name)}" for one in self.entries(*TABLES)]
         batches = (moves[at : at + _RENAMED_AT_ONCE] for at in range(0, len(moves), _RENAMED_AT_ONCE))
-        self._change([*(f"RENAME TABLE {', '.join(one)}" for one in batches), *defaults])
+        self.change([*(f"RENAME TABLE {', '.join(one)}" for one in batches), *defaults])
 
     def qualified(self, name: str) -> str:
         return f"{identifier(self.name)}.{identifier(name)}"
 
-    def _change(self, statements: Iterable[str]) -> None:
+    def change(self, statements: Iterable[str]) -> None:
         settings = "SET foreign_key_checks = 0, sql_mode = '', system_versioning_alter_history = KEEP"
         self.server.query(";\n".join([settings, *statements]), _LONG_S)
 

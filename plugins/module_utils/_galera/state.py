@@ -11,6 +11,7 @@ import shutil
 import socket
 import subprocess
 import time
+from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -50,6 +51,15 @@ def _own_directory() -> str:
     return "" if os.path.realpath(named) == os.path.realpath(layout.DATA) else named
 
 
+def _files_with_rows() -> Iterator[Path]:
+    """Of engines that do not replicate. They can be told from empty ones without a server."""
+    for ending, empty in (("MYD", 0), ("MAD", 8192), ("CSV", 0)):
+        for one in Path(layout.DATA).glob(f"*/*.{ending}"):
+            with suppress(FileNotFoundError):
+                if one.stat().st_size > empty:
+                    yield one
+
+
 def disk() -> dict[str, Any]:
     """A member whose transfer broke off belongs to no cluster: its data is not whole."""
     saved = dict(re.findall(r"(?m)^(\w+): +(\S+)", text(f"{layout.DATA}/grastate.dat")))
@@ -67,6 +77,7 @@ def disk() -> dict[str, Any]:
         "position": int(saved.get("seqno", -1)) if whole else -1,
         "last_to_leave": whole and saved.get("safe_to_bootstrap") == "1",
         "databases": sorted(set(folders) - {*layout.SYSTEM_DATABASES, "lost+found"}),
+        "own_rows": sorted(str(one) for one in _files_with_rows() if one.parent.name not in layout.SYSTEM_DATABASES),
         "allowed": re.findall(r"(?m)^ +([0-9./]+),$", text(layout.FILTER)),
     }
 
@@ -164,6 +175,6 @@ def tables() -> dict[str, list[str]]:
     keyed = "SELECT table_schema, table_name FROM information_schema.columns WHERE column_key = 'PRI'"
     name = "SELECT CONCAT(table_schema, '.', table_name)"
     return {
-        "unreplicated": sorted(row[0] for row in query(f"{name} {own} AND engine NOT IN {layout.SAFE_ENGINES}")),
+        "unreplicated": sorted(row[0] for row in query(f"{name} {own} AND engine <> 'InnoDB'")),
         "keyless": sorted(row[0] for row in query(f"{name} {own} AND (table_schema, table_name) NOT IN ({keyed})")),
     }

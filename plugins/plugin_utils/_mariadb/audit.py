@@ -36,8 +36,8 @@ def _found(state: Mapping[str, Any], votes: int, changes: Sequence[str]) -> Iter
     if state["unreplicated"]:
         yield (
             _some(state["unreplicated"]),
-            "is not of InnoDB, so its rows stay on the member that wrote them",
-            "Dump it on that member, drop it, and load it with ENGINE=InnoDB. To convert it in place sends no rows.",
+            "is not of InnoDB, so it does not replicate",
+            "Run site.yml, which converts it. ALTER TABLE would send no rows.",
         )
 
 

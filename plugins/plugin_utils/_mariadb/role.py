@@ -14,7 +14,7 @@ from ...module_utils._galera import layout
 from ...module_utils._problems import report
 from .._fields import Problems, ip
 from .._role import Role
-from . import audit, secrets
+from . import audit, engines, secrets
 from .accounts import derived_password, password_hash, read_schemas, read_users, renewals
 from .operations import recovery, switchover
 from .plan import Cluster
@@ -130,21 +130,30 @@ def _host(client: str) -> str:
 
 
 def _plan(
-    members: Mapping[str, str], answers: Mapping[str, Any], to: str | None = None, without: Any = None, **run: Any
+    members: Mapping[str, str],
+    answers: Mapping[str, Any],
+    to: str | None = None,
+    without: Any = None,
+    converts: bool = False,
+    **run: Any,
 ) -> dict[str, Any]:
-    """Of a deployment; with ``to`` of a switchover, and with ``without`` of a recovery."""
+    """Of a deployment; with ``to`` of a switchover, with ``without`` of a recovery, and of conversions alone."""
     cluster = Cluster(members, answers, **run)
     if to is not None or without is not None:
         found, problems = recovery(cluster, without) if to is None else switchover(cluster, to)
         return {**found, "errors": _errors(problems, "the database")}
+    converting = {"conversions": engines.conversions(cluster), "first": cluster.first}
+    if converts:
+        return {**converting, "errors": _errors(engines.problems(cluster), "the database")}
     # A serving member's secrets come first: another's may be left from an earlier cluster.
     keepers = [*cluster.having("serving"), *cluster.having("cluster"), *cluster.answers]
     kept = [one for host in keepers if (one := cluster.answers[host]["secrets"])]
     alike = (one for one in kept if one["secret"] == kept[0]["secret"])
     stored = max(alike, key=lambda one: renewals(one).serial, default=None)
     return {
-        "errors": _errors(cluster.problems(), "the database"),
-        **{key: getattr(cluster, key) for key in ("writer", "founder", "first", "order")},
+        "errors": _errors(cluster.problems() or engines.problems(cluster), "the database"),
+        **converting,
+        **{key: getattr(cluster, key) for key in ("writer", "founder", "order")},
         "serving": cluster.having("serving"),
         "vip_is_new": not cluster.having("holds_vip") and not cluster.having("knows_vip"),
         "secrets": stored or secrets.generate(),

@@ -8,7 +8,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ...module_utils._galera.layout import DATA, PROVIDER, SECRETS
+from ...module_utils._galera.layout import DATA, ONLY_INNODB, PROVIDER, SECRETS
 from .._fields import Problems, escaped, quote_name
 from .._sizing import buffer_pool_mib, database_connections
 
@@ -105,6 +105,9 @@ def settings(
     if given.get("character_set_server", "utf8mb4").lower() != "utf8mb4":
         del own["collation_server"]
     own |= given
+    # Not REPLICATE_MYISAM, which loses the rows of prepared statements. STRICT_REPLICATION and enforce_storage_engine
+    # refuse work on temporary tables.
+    own["wsrep_mode"] = ",".join(filter(None, [given.get("wsrep_mode"), ONLY_INNODB]))
     return {name: value if re.fullmatch(r"[\w./-]+", value) else escaped(value) for name, value in own.items()}
 
 

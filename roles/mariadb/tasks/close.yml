@@ -9,14 +9,20 @@
   changed_when: ansible_check_mode and __mariadb_compared.changes | length > 0
   register: __mariadb_compared
 
-- name: Restart members one at a time, the writer last
-  ansible.builtin.include_tasks: restart.yml
-  loop: "{{ [] if ansible_check_mode else __mariadb_plan.order | select('in', outdated) }}"
-  loop_control:
-    loop_var: __mariadb_turn
+- name: Restart the members whose settings have changed
+  when: outdated | length > 0 and not ansible_check_mode
   vars:
     compared: "{{ __mariadb_hosts | zip(__mariadb_hosts | map('extract', hostvars, '__mariadb_compared')) }}"
     outdated: "{{ (compared | selectattr('1.changes') + compared | selectattr('1.unread')) | map('first') }}"
+  block:
+    - name: Convert tables that were made during this run
+      ansible.builtin.include_tasks: convert.yml
+
+    - name: Restart members one at a time, the writer last
+      ansible.builtin.include_tasks: restart.yml
+      loop: "{{ __mariadb_plan.order | select('in', outdated) }}"
+      loop_control:
+        loop_var: __mariadb_turn
 
 - name: Shut out former members and clients, and run MariaDB at every boot
   lvs.ha_web.ensure:

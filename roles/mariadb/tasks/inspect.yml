@@ -13,7 +13,7 @@
   lvs.ha_web.galera_info:
     host: "{{ item }}"
     vip: "{{ mariadb_vip }}"
-    also: [secrets]
+    also: "{{ ['secrets'] + __mariadb_also | default([]) | intersect(['engines']) }}"
   delegate_to: "{{ item }}"
   loop: "{{ __mariadb_reachable | reject('in', __mariadb_hosts) if __mariadb_leads else [] }}"
   register: __mariadb_others

@@ -47,6 +47,10 @@
   ansible.builtin.include_tasks: wait.yml
   when: not __mariadb_state.serving and not ansible_check_mode
 
+- name: Convert the tables that do not replicate
+  ansible.builtin.include_tasks: convert.yml
+  when: __mariadb_plan.conversions | length > 0 or not (__mariadb_plan.serving or __mariadb_plan.founder)
+
 # site.yml does it later: until the directors have changed, former clients may be at work.
 - name: Apply settings, and shut out former members and clients
   ansible.builtin.include_tasks: close.yml

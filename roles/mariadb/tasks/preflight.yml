@@ -12,6 +12,8 @@
 
 - name: Read the state of all members
   ansible.builtin.import_tasks: inspect.yml
+  vars:
+    __mariadb_also: [engines]
 
 - name: Check that no data is at risk
   lvs.ha_web.assert:

@@ -49,6 +49,8 @@ class Summary:
     size: int = 0
     # Counted only in a backup.
     rows: dict[str, int] = field(default_factory=dict)
+    # By table, of a backup that has them: its rows and their sum.
+    checksums: dict[str, tuple[int, int]] = field(default_factory=dict)
     steps: list[Statements | Rows] = field(default_factory=list, repr=False)
     # The code page in which a console has misread the dump.
     page: str = ""

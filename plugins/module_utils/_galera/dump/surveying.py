@@ -4,10 +4,12 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections import Counter
 from dataclasses import replace
 
+from ..layout import CHECKSUM_MARK
 from ..sql import GaleraError
 from . import definitions, dialect, encodings, endings, packing
 from .characters import Characters
@@ -53,14 +55,14 @@ class _Survey:
         self._splitter, self._characters = Splitter(text), Characters(text, self._notes)
         self._schema, self._session = Schema(self._notes, exact), Session(self._notes, exact)
         self._counts: Counter[str] = Counter()
+        self._checksums: dict[str, tuple[int, int]] = {}
         self._transactions = Transactions(self._schema, self._session)
 
     def run(self) -> Summary:
         try:
             for piece in self._splitter:
                 if not piece.mask:
-                    self._endings.see(piece.line, piece.text)
-                    self._schema.comment(piece.text)
+                    self._comment(piece)
                 elif insert := self._transactions.add(piece):
                     self._rows(piece, insert)
                 else:
@@ -79,12 +81,21 @@ class _Survey:
             raise GaleraError(f"The file creates no table that stays. Name {_FORMS}.")
         counts = {name: self._counts[name] for name in summary.tables if name in self._counts}
         notes, page = self._notes.lines(), self._page or self._characters.page()
-        return replace(summary, notes=notes, size=self._splitter.size, rows=counts, page=page)
+        return replace(
+            summary, notes=notes, size=self._splitter.size, rows=counts, checksums=self._checksums, page=page
+        )
+
+    def _comment(self, piece: Piece) -> None:
+        self._endings.see(piece.line, piece.text)
+        self._schema.comment(piece.text)
+        if self._exact and piece.text.startswith(CHECKSUM_MARK):
+            table, rows, total = json.loads(piece.text.removeprefix(CHECKSUM_MARK))
+            self._checksums[table] = rows, total
 
     def _rows(self, piece: Piece, insert: Insert) -> None:
         at = 0 if piece.continued else insert.head.end()
         if self._exact:
-            # mariadb-dump ends a line after each row, and nowhere within one.
+            # A backup ends a line after each row, and nowhere within one.
             self._counts[insert.name] += piece.text.count(b"),\n", at) + 1
         elif not piece.text.isascii():
             self._characters.rows(piece, at, insert.table, insert.columns, self._session.charset)

@@ -4,14 +4,13 @@
 
 from __future__ import annotations
 
+from ..layout import WITHOUT_ROWS
 from ..sql import GaleraError, identifier
 from .code import NAME, QUOTED, Code, Found, unquoted
 from .notes import Notes
 from .summary import Statements
 
 _ENGINE = rb"\b(?:(?:STORAGE\s+)?ENGINE\b\s*(?:=\s*)?|TYPE\s*=\s*)(\w+|%s)" % QUOTED
-# Their rows are elsewhere, and in no dump.
-_WITHOUT_ROWS = ("MRG_MYISAM", "MERGE", "FEDERATED", "BLACKHOLE", "CONNECT", "SPIDER", "SPHINX", "OQGRAPH")
 # Of other engines, of MySQL, and of the former host's disks.
 _FOREIGN = (
     rb" ?(?:\bROW_FORMAT\s*=?\s*(?:FIXED|PAGE|TOKUDB_\w+)|\bUNION\s*=\s*\([^)]*\)|\bSTORAGE\s+(?:DISK|MEMORY)"
@@ -118,7 +117,7 @@ class Table:
 
     def _options(self, line: int, options: Code) -> Code:
         def engine(found: Found) -> bytes:
-            if (name := found.word(1)) in _WITHOUT_ROWS:
+            if (name := found.word(1)) in WITHOUT_ROWS:
                 if not self._exact:
                     raise GaleraError(
                         f"Line {line}: {self.name} has the engine {name}, whose rows are in no dump, and cannot become"

@@ -9,7 +9,7 @@ from ha_web.database.watch import is_disconnected, judge, stalls_others
 
 SYNCED = {
     **{"cluster_status": "Primary", "local_state_comment": "Synced", "local_state": "4", "ready": "ON"},
-    **{"evs_state": "OPERATIONAL", "cluster_size": "3", "local_index": "2"},
+    **{"evs_state": "OPERATIONAL", "cluster_size": "3", "cluster_weight": "3", "local_index": "2"},
 }
 
 
@@ -20,14 +20,29 @@ SYNCED = {
         ({"cluster_status": "non-Primary"}, 0, None, False, ""),
         ({"cluster_status": "Disconnected"}, 5, None, False, ""),
         ({"cluster_status": "Disconnected"}, 11, None, False, "restart"),
-        ({}, 0, 1, True, ""),
-        ({}, 0, 2, False, "leave"),
+        ({}, 0, 0.5, True, ""),
+        ({}, 0, 1, True, "abstain"),
+        ({"cluster_weight": "2"}, 0, 9, True, ""),
     ],
-    ids=["synced", "minority", "shutting down", "broken transfer", "full, others go first", "full"],
+    ids=["synced", "minority", "shutting down", "broken transfer", "full, others go first", "full", "another leaves"],
 )
 def test_verdict(status, disconnected_s, full_s, fit, action):
     verdict = judge({**SYNCED, **status}, disconnected_s=disconnected_s, full_s=full_s, reserve_mib=64)
     assert (not verdict.reason, verdict.action) == (fit, action)
+
+
+@pytest.mark.parametrize(
+    ("weight", "full_s", "action"), [(2, 0, "leave"), (1, 0, "vote"), (2, None, "vote")], ids=["alone", "met", "room"]
+)
+def test_member_leaves_only_while_it_alone_abstains(weight, full_s, action):
+    found = {**SYNCED, "cluster_weight": str(weight)}
+    assert judge(found, disconnected_s=0, full_s=full_s, reserve_mib=64, abstains=True).action == action
+
+
+@pytest.mark.parametrize(("lacked_room", "action"), [(True, "restart"), (False, "")])
+def test_member_that_was_voted_out_for_its_full_disk_joins_anew(lacked_room, action):
+    found = {**SYNCED, "cluster_status": "Disconnected", "local_state_comment": "Inconsistent"}
+    assert judge(found, disconnected_s=0, full_s=None, reserve_mib=64, lacked_room=lacked_room).action == action
 
 
 def test_member_that_was_voted_out_is_not_restarted():

@@ -13,10 +13,12 @@ import pymysql
 
 Config = dict[str, Any]
 
+_GROWTH_MIB = 64
 _QUESTIONS = (
     "SHOW GLOBAL STATUS WHERE Variable_name IN ('wsrep_ready', 'wsrep_cluster_status', 'wsrep_cluster_size',"
     " 'wsrep_cluster_state_uuid', 'wsrep_local_state_comment', 'wsrep_local_index', 'wsrep_local_recv_queue',"
-    " 'wsrep_last_committed', 'wsrep_evs_state', 'wsrep_incoming_addresses')"
+    " 'wsrep_last_committed', 'wsrep_evs_state', 'wsrep_incoming_addresses', 'wsrep_cluster_weight',"
+    " 'Com_create_table', 'Com_alter_table')"
 )
 
 
@@ -26,7 +28,7 @@ def read_config(path: str) -> Config:
 
 
 def status(connection: pymysql.Connection[Any]) -> dict[str, str]:
-    """Return Galera's status variables, without their prefix."""
+    """Return some status variables, those of Galera without their prefix."""
     with connection.cursor() as cursor:
         cursor.execute(_QUESTIONS)
         return {name.removeprefix("wsrep_"): value for name, value in cursor.fetchall()}
@@ -41,3 +43,8 @@ def serves(found: dict[str, str]) -> bool:
 def free_mib(config: Config) -> int:
     disk = os.statvfs(config["data"])
     return disk.f_bavail * disk.f_frsize >> 20
+
+
+def is_full(config: Config) -> bool:
+    """Tell whether InnoDB may fail to grow a file."""
+    return free_mib(config) < min(config["reserve_mib"], _GROWTH_MIB)

@@ -23,7 +23,7 @@ from typing import NamedTuple
 import pymysql
 from ansible_collections.lvs.ha_web.plugins.module_utils._quarantine import standing
 
-from .member import Config, free_mib, read_config, serves, status
+from .member import Config, free_mib, is_full, read_config, serves, status
 
 SERVER = "/usr/sbin/mariadbd"
 FOUND = "--wsrep-new-cluster"
@@ -169,6 +169,9 @@ def decide(config: Config, state: State, version: tuple[int, ...]) -> list[str] 
     serving, ordered = [one for one in peers if one.answer == "serving"], is_ordered(Path(config["bootstrap"]))
     if not serving and not ordered and (doubt := standing().doubt):
         return Wait(f"no member serves, and this host {doubt}. If that lasts, see docs/sick-hosts.md")
+    # A start that fails halfway can forget who was in the cluster.
+    if not serving and is_full(config):
+        return Wait(f"{config['data']} has only {free_mib(config)} MiB free")
     if not serving:
         return [FOUND] if ordered else without_cluster(state, peers, any(map(listens, config["arbitrators"])))
     if (state.last_to_leave or state.remembers_members) and state.cluster != serving[0].cluster:

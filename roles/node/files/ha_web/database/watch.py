@@ -3,7 +3,8 @@
 """Tells keepalived whether this member may be the writer: ha-web database-watcher MEMBER.JSON
 
 It also ends the clients' connections when the VIP has left, ends a server that has a full disk or must join anew,
-and writes the figures for the monitor. It asks five times a second, so it starts no process for that.
+has new tables converted to InnoDB, and writes the figures for the monitor.
+It asks five times a second, so it starts no process for that.
 """
 
 from __future__ import annotations
@@ -19,10 +20,12 @@ from typing import Any, NamedTuple
 
 import pymysql
 from ansible_collections.lvs.ha_web.plugins.module_utils._atomic_write import replace
+from ansible_collections.lvs.ha_web.plugins.module_utils._galera.sql import Server
 from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import gauge
 
 from ..systemd import Notifier
-from .member import Config, free_mib, read_config, serves, status
+from .converter import Converter
+from .member import Config, free_mib, is_full, read_config, serves, status
 from .vip import holds, usable_as_source
 
 _PAUSE_S = 0.2
@@ -42,22 +45,38 @@ _MEANINGS = {
 
 
 class Verdict(NamedTuple):
-    """Why the member cannot be the writer, if so, and whether its server must ``restart`` or ``leave``."""
+    """Why the member cannot be the writer, if so, and whether its server must ``restart`` or ``leave``.
+
+    Before it leaves it must ``abstain`` from voting, which all members see. It may have to ``vote`` again.
+    """
 
     reason: str = ""
     action: str = ""
 
 
-def judge(found: dict[str, str], *, disconnected_s: float, full_s: float | None, reserve_mib: int) -> Verdict:
+def judge(
+    found: dict[str, str],
+    *,
+    disconnected_s: float,
+    full_s: float | None,
+    reserve_mib: int,
+    abstains: bool = False,
+    lacked_room: bool = False,
+) -> Verdict:
     """Decide by Galera's status, and by how long it has been without its network, or its disk full."""
     if disconnected_s > _DISCONNECTED_S:
         return Verdict("restarting, since Galera has closed its connection to the cluster", "restart")
+    if lacked_room and found.get("local_state_comment") == "Inconsistent":
+        return Verdict("restarting, since it had no room for the rows of another member", "restart")
     if not serves(found):
         return Verdict(f"{found['cluster_status']}, {found.get('local_state_comment', 'without Galera')}")
-    # Where all disks fill, the members leave in turn.
-    if full_s is not None and full_s >= int(found["local_index"]):
+    # Two that leave at once cost the rest its quorum. So one leaves only while no other abstains.
+    abstaining = int(found["cluster_size"]) - int(found["cluster_weight"])
+    if abstains and full_s is not None and abstaining == 1:
         return Verdict(f"leaving the cluster with less than {reserve_mib} MiB free", "leave")
-    return Verdict()
+    # Those that have met try again at different times.
+    due = full_s is not None and full_s >= int(found["local_index"]) / 2
+    return Verdict(action="vote" if abstains else "abstain" if due and not abstaining else "")
 
 
 def is_disconnected(found: dict[str, str]) -> bool:
@@ -80,6 +99,12 @@ def clients(connection: pymysql.Connection[Any]) -> list[int]:
         return [row[0] for row in cursor.fetchall() if ":" in row[2]]
 
 
+def abstains(connection: pymysql.Connection[Any]) -> bool:
+    with connection.cursor() as cursor:
+        cursor.execute("SELECT @@wsrep_provider_options LIKE '%pc.weight = 0;%'")
+        return bool(cursor.fetchall()[0][0])
+
+
 def kill(connection: pymysql.Connection[Any]) -> None:
     """A shutdown would wait for ever for a transfer that has broken off. systemd starts the server again."""
     with connection.cursor() as cursor:
@@ -95,7 +120,9 @@ class Watcher:
         self._stopping = 0.0
         self._full_since = 0.0
         self._connected_at = 0.0
+        self._abstains = self._lacked_room = False
         self._figures: tuple[object, float] = (None, 0.0)
+        self._converter = Converter(Server((*Server.local(config["socket"]).login, "--user=mysql")))
 
     def stop(self) -> None:
         """End when the VIP has left."""
@@ -105,7 +132,7 @@ class Watcher:
         while not self._stopping:
             try:
                 with pymysql.connect(unix_socket=self._config["socket"], user="mysql", read_timeout=3) as connection:
-                    self._connected_at = time.monotonic()
+                    self._connected_at, self._abstains = time.monotonic(), abstains(connection)
                     self._look(connection)
                     while not self._stopping or (self._writer and time.monotonic() < self._stopping + _RELEASE_S):
                         # A VIP that is about to leave is followed closely.
@@ -126,10 +153,14 @@ class Watcher:
             kill(connection)
         elif action == "leave":
             connection.query("SHUTDOWN")
+        elif action:
+            self._abstains, self._full_since = action == "abstain", 0.0
+            connection.query(f"SET GLOBAL wsrep_provider_options = 'pc.weight={int(not self._abstains)}'")
         was_writer, self._writer = self._writer, bool(self._config["vip"]) and holds(self._config["vip"])
         if was_writer and not self._writer:
             self._disconnect_clients(connection)
         self._show(found)
+        self._converter.follow(found, serves(found) and (self._writer or not self._config["vip"]))
 
     def _judge(self, found: dict[str, str]) -> Verdict:
         now, reserve = time.monotonic(), self._config["reserve_mib"]
@@ -137,7 +168,17 @@ class Watcher:
             self._connected_at = now
         self._full_since = (self._full_since or now) if stalls_others(found, free_mib(self._config) - reserve) else 0.0
         full_s = now - self._full_since if self._full_since else None
-        return judge(found, disconnected_s=now - self._connected_at, full_s=full_s, reserve_mib=reserve)
+        # A writer that is voted out has confirmed rows that the others lack, and is left alone.
+        if serves(found):
+            self._lacked_room = bool(self._config["vip"]) and not self._writer and is_full(self._config)
+        return judge(
+            found,
+            disconnected_s=now - self._connected_at,
+            full_s=full_s,
+            reserve_mib=reserve,
+            abstains=self._abstains,
+            lacked_room=self._lacked_room,
+        )
 
     def _on_standby(self) -> bool:
         """It ends by itself, should the controller die."""

@@ -8,6 +8,7 @@ from itertools import product
 from typing import Any
 
 import pytest
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._mariadb import engines
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._mariadb.operations import recovery, switchover
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._mariadb.plan import Cluster
 
@@ -171,3 +172,25 @@ def test_older_member_cannot_join_the_furthest(without: str, too_old: list[str])
 )
 def test_a_recovery_in_doubt_is_refused(found: Cluster, without: Any, words: str) -> None:
     assert words in said(recovery(found, without)[1])
+
+
+def with_table(state: dict[str, Any], checksum: str) -> dict[str, Any]:
+    table = {"database": "shop", "table": "t", "engine": "MyISAM", "obstacle": ""}
+    return state | {"engines": [{**table, "rows": len(checksum), "checksum": checksum}]}
+
+
+def test_conversion_drops_no_rows_that_differ_from_those_it_keeps() -> None:
+    for checksums in product(["", "a", "b"], repeat=3):
+        found, held = cluster(*map(with_table, (SYNCED, WRITER, SYNCED), checksums)), set(checksums) - {""}
+        assert bool(engines.problems(found)) == (len(held) > 1)
+        [conversion] = engines.conversions(found)
+        assert dict(zip(MEMBERS, checksums))[conversion["source"]] in (held or {""})
+        assert conversion["source"] == "db2" or not checksums[1]
+
+
+def test_conversion_waits_for_a_member_that_may_have_rows() -> None:
+    serving = with_table(WRITER, ""), with_table(SYNCED, "")
+    assert "db3: is not in this run" in said(engines.problems(cluster(*serving, None)))
+    assert "t.MYD" in said(engines.problems(cluster(*serving, STOPPED | {"own_rows": ["shop/t.MYD"]})))
+    assert not engines.problems(cluster(*serving, STOPPED))
+    assert not engines.problems(cluster(WRITER, SYNCED, None))

@@ -1,0 +1,181 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+"""Three members, started and watched by the nodes' programs. All their disks fill, and get room again."""
+
+from __future__ import annotations
+
+import json
+import os
+import shutil
+import signal
+import subprocess
+import sys
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager, suppress
+from itertools import count
+from pathlib import Path
+
+import pymysql
+import pytest
+from ansible_collections.lvs.ha_web.plugins.module_utils._galera import layout
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._fields import Problems
+from ansible_collections.lvs.ha_web.plugins.plugin_utils._mariadb.settings import settings
+from ha_web.database.member import serves, status
+from lab.report import wait_for
+
+HOME, VIP = Path("/tmp/disks"), "198.51.100.9"
+MEMBERS = {f"full{one}": f"198.51.100.{one}" for one in (1, 2, 3)}
+SMALL = {"innodb_buffer_pool_size": "32M", "innodb_log_file_size": "16M", "innodb_autoextend_increment": "4"}
+# The loop stands for systemd's Restart=always, and the VIP is on the first member.
+HOST = """mount --bind {home}/my.cnf /etc/mysql/my.cnf
+as='setpriv --reuid=mysql --regid=mysql --clear-groups --inh-caps=+net_admin --ambient-caps=+net_admin'
+again() {{ while :; do $as {python} -m ha_web $1 {home}/member.json; sleep 2; done; }}
+again database-watcher & again database-start"""
+
+
+def sh(script):
+    subprocess.run(["sh", "-ec", script], stdout=subprocess.DEVNULL, check=True)
+
+
+def connect(name):
+    return pymysql.connect(unix_socket=f"{HOME}/{name}/socket", user="root", autocommit=True, read_timeout=20)
+
+
+def ask(name, *statements):
+    with connect(name) as connection, connection.cursor() as cursor:
+        for one in statements:
+            cursor.execute(one)
+        return cursor.fetchall()
+
+
+def votes(name):
+    with suppress(pymysql.MySQLError), connect(name) as connection:
+        found = status(connection)
+        return int(found["cluster_size"]) if serves(found) and found["local_state_comment"] == "Synced" else 0
+    return 0
+
+
+def prepare(name):
+    home, address = HOME / name, MEMBERS[name]
+    sh(f"""install -d -o mysql {home} {home}/data; mount -t tmpfs -o size=300m,uid=$(id -u mysql) none {home}/data
+        ip netns add {name}; ip link add {name} master disks up type veth peer eth0 netns {name}
+        ip -n {name} address add {address}/24 dev eth0; ip -n {name} link set eth0 up; ip -n {name} link set lo up""")
+    role = {"suspect_timeout": 10, "galera_options": {"gcache.size": "16M"}, "settings": {}}
+    own = settings(Problems(), role, name, address, SMALL) | {"datadir": f"{home}/data", "pid_file": f"{home}/pid"}
+    own |= {"socket": f"{home}/socket", "wsrep_cluster_address": f"gcomm://{','.join(MEMBERS.values())}"}
+    (home / "my.cnf").write_text("\n".join(["[mysqld]", *map(" = ".join, own.items()), ""]))
+    files = ("data", "socket", "bootstrap", "waiting", "standby", "track_file", "figures")
+    member = {one: f"{home}/{one}" for one in files} | {"vip": VIP, "arbitrators": [], "reserve_mib": 32}
+    member |= {"peers": {x: one for x, one in MEMBERS.items() if x != name}, "login": {"user": "m", "password": "m"}}
+    (home / "member.json").write_text(json.dumps(member))
+
+
+def start(name):
+    script = HOST.format(home=HOME / name, python=sys.executable)
+    with open(HOME / name / "log", "wb") as log:
+        command = ["ip", "netns", "exec", name, "sh", "-c", script]
+        return subprocess.Popen(command, stdout=log, stderr=log, cwd="/", start_new_session=True)
+
+
+@pytest.fixture(scope="module")
+def hosts(cluster):
+    """The other cluster has made the certificate."""
+    assert os.path.exists(layout.SECRETS["certificate"]), cluster
+    sh("ip link add disks up type bridge")
+    for name in MEMBERS:
+        prepare(name)
+    first, started = min(MEMBERS), []
+    sh(f"""mariadb-install-db --defaults-file={HOME}/{first}/my.cnf --user=mysql --force --wsrep-on=0 2>&1
+        runuser -u mysql touch {HOME}/{first}/bootstrap""")
+    try:
+        for name in MEMBERS:
+            started.append(start(name))
+            wait_for(f"{name} to serve", lambda name=name: votes(name), 300)
+            ask(first, "CREATE USER IF NOT EXISTS m IDENTIFIED BY 'm'", "CREATE DATABASE IF NOT EXISTS shop")
+        yield
+    finally:
+        for one in started:
+            os.killpg(one.pid, signal.SIGKILL)
+            one.wait()
+        for name in MEMBERS:
+            print(name, *(x for x in (HOME / name / "log").read_text().splitlines() if "[Note]" not in x), sep="\n")
+            sh(f"umount --lazy {HOME}/{name}/data")
+
+
+@contextmanager
+def writing(confirmed):
+    """On the member that its watcher finds fit, which gets the VIP as from keepalived."""
+    ended = threading.Event()
+
+    def fit(name):
+        return (HOME / name / "track_file").read_text() == "0\n"
+
+    def write():
+        writer = ""
+        for number in count():
+            if ended.wait(0.02):
+                return
+            if writer and not fit(writer):
+                sh(f"ip -n {writer} address delete {VIP}/32 dev eth0")
+                writer = ""
+            if not writer and (writer := next(filter(fit, MEMBERS), "")):
+                sh(f"ip -n {writer} address replace {VIP}/32 dev eth0")
+            with suppress(pymysql.MySQLError):
+                ask(writer, f"INSERT INTO shop.t VALUES ({number}, SPACE(6000))")
+                confirmed.append(number)
+
+    sh("".join(f"ip -n {name} address flush to {VIP}/32;" for name in MEMBERS))
+    with ThreadPoolExecutor() as beside:
+        done = beside.submit(write)
+        try:
+            yield
+        finally:
+            ended.set()
+        done.result()
+
+
+def fill(name, left_mib):
+    with open(HOME / name / "data/.full", "ab") as file, suppress(OSError):
+        size = shutil.disk_usage(file.name).free - (left_mib << 20)
+        os.posix_fallocate(file.fileno(), file.tell(), size)
+
+
+def is_refused(name):
+    """Whether the member can write no more than fits into the files that it has."""
+    try:
+        ask(name, "INSERT INTO shop.ballast VALUES (NULL, SPACE(500000))")
+    except pymysql.MySQLError:
+        return True
+    return False
+
+
+@pytest.mark.usefixtures("hosts")
+@pytest.mark.parametrize("last", [1, 0, None], ids=["writer is full", "other is full", "all are full"])
+def test_cluster_gets_up_when_there_is_room_again(last):
+    """They pass their reserve in one moment, and then one or both of those that stay have no byte left."""
+    confirmed = []
+    ask(
+        min(MEMBERS),
+        "CREATE OR REPLACE TABLE shop.t (id INT PRIMARY KEY, a TEXT)",
+        "CREATE OR REPLACE TABLE shop.ballast (id SERIAL, a LONGTEXT)",
+    )
+    with writing(confirmed):
+        wait_for("rows", lambda: len(confirmed) > 20, 60)
+        # The watchers wait by their rank, so this makes them act together.
+        for rank, name in sorted((int(ask(x, "SHOW STATUS LIKE 'wsrep_local_index'")[0][1]), x) for x in MEMBERS):
+            threading.Timer((2 - rank) / 2, fill, (name, 20)).start()
+        wait_for("one to leave", lambda: sorted(map(votes, MEMBERS)) == [0, 2, 2], 60)
+        writer, other = sorted(
+            filter(votes, MEMBERS), key=lambda x: "writer 1" not in (HOME / x / "figures").read_text()
+        )
+        for name in (other, writer) if last is None else [(other, writer)[last]]:
+            fill(name, 0)
+        wait_for("no room", lambda: is_refused(writer) or not votes(other), 60)
+        for name in MEMBERS:
+            (HOME / name / "data/.full").unlink()
+        wait_for("all members", lambda: [*map(votes, MEMBERS)] == [3] * 3, 240)
+        before = len(confirmed)
+        wait_for("more rows", lambda: len(confirmed) > before + 20, 60)
+    for name in MEMBERS:
+        assert {row[0] for row in ask(name, "SET wsrep_sync_wait = 1", "SELECT id FROM shop.t")} >= {*confirmed}
