@@ -141,18 +141,18 @@ def fill(name, left_mib):
         os.posix_fallocate(file.fileno(), file.tell(), size)
 
 
-def is_refused(name):
-    """Whether the member can write no more than fits into the files that it has."""
-    try:
+def overfill(name):
+    with suppress(pymysql.MySQLError):
         ask(name, "INSERT INTO shop.ballast VALUES (NULL, SPACE(500000))")
-    except pymysql.MySQLError:
-        return True
-    return False
+
+
+def waits(name):
+    return (HOME / name / "waiting").exists()
 
 
 @pytest.mark.usefixtures("hosts")
-@pytest.mark.parametrize("last", [1, 0, None], ids=["writer is full", "other is full", "all are full"])
-def test_cluster_gets_up_when_there_is_room_again(last):
+@pytest.mark.parametrize(("left_mib", "last"), [(20, 1), (20, 0), (0, None)], ids=["writer", "other", "all at once"])
+def test_cluster_gets_up_when_there_is_room_again(left_mib, last):
     """They pass their reserve in one moment, and then one or both of those that stay have no byte left."""
     confirmed = []
     ask(
@@ -164,14 +164,15 @@ def test_cluster_gets_up_when_there_is_room_again(last):
         wait_for("rows", lambda: len(confirmed) > 20, 60)
         # The watchers wait by their rank, so this makes them act together.
         for rank, name in sorted((int(ask(x, "SHOW STATUS LIKE 'wsrep_local_index'")[0][1]), x) for x in MEMBERS):
-            threading.Timer((2 - rank) / 2, fill, (name, 20)).start()
+            threading.Timer((2 - rank) / 2, fill, (name, left_mib)).start()
         wait_for("one to leave", lambda: sorted(map(votes, MEMBERS)) == [0, 2, 2], 60)
         writer, other = sorted(
             filter(votes, MEMBERS), key=lambda x: "writer 1" not in (HOME / x / "figures").read_text()
         )
         for name in (other, writer) if last is None else [(other, writer)[last]]:
             fill(name, 0)
-        wait_for("no room", lambda: is_refused(writer) or not votes(other), 60)
+        # InnoDB ends its server when it cannot undo a row for lack of room.
+        wait_for("a member to fall", lambda: overfill(writer) or any(map(waits, (writer, other))), 120)
         for name in MEMBERS:
             (HOME / name / "data/.full").unlink()
         wait_for("all members", lambda: [*map(votes, MEMBERS)] == [3] * 3, 240)
