@@ -94,7 +94,7 @@ def test_files_get_the_password_that_the_server_expects() -> None:
     *plain, password = chosen["shop"]["files"][".env"].split()
     assert plain == ["192.0.2.110", "shop", "shop", "$DB_NAME"]
     member = mariadb.configure(role("mariadb", **variables))
-    shop, ed, own = json.loads(member["users"])
+    shop, ed, own = (one for one in json.loads(member["users"]) if "sessions" not in one["name"])
     assert (shop["hash"], ed["hash"]) == (password_hash(password), password_hash("hunter2"))
     assert own["hash"] != shop["hash"]
     assert ed["hosts"] == ["10.0.0.0/255.0.0.0"]
