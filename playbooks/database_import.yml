@@ -22,3 +22,9 @@
         __mariadb_into: "{{ lookup('lvs.ha_web.argument', 'database') }}"
         __mariadb_dump: "{{ lookup('lvs.ha_web.argument', 'dump') }}"
         __mariadb_first: "{{ 'save' if lookup('lvs.ha_web.argument', 'import_overwrite') else '' }}"
+
+- name: Empty caches
+  ansible.builtin.import_playbook: plays/flush_caches.yml
+  vars:
+    __replaced_databases: "{{ [lookup('lvs.ha_web.argument', 'database')] if ha_web_topology.groups.database
+      | map('extract', hostvars) | selectattr('__mariadb_imported.report', 'defined') else [] }}"

@@ -16,3 +16,6 @@ bugfixes:
   - backup - what a failed restore had backed up first could be taken for the newest backup.
   - backup - a verification passed newer partial backups over.
   - backup - a file that a restore replaces gets the present time, so that nginx and browsers do not keep the former.
+  - >-
+    A restore and ``database_import`` left the former data in caches. They now empty the page cache, OPcache and APCu,
+    and run an application's new command ``flush``, which for WordPress empties the object cache.

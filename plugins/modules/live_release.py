@@ -21,11 +21,14 @@ options:
       - V(run) runs O(command), V(install) and V(log_out) the application's own commands of these names.
       - V(renew) replaces the secret on this server. The next release's steps bring it to the others, and into files.
       - V(maintenance) shows O(page), or ends the maintenance if that is empty. V(clear_cache) forgets cached pages.
+      - V(flush) empties all caches of the applications whose data is in O(databases) or O(folders).
     type: str
-    choices: [verify, run, install, log_out, renew, maintenance, clear_cache]
+    choices: [verify, run, install, log_out, renew, maintenance, clear_cache, flush]
     required: true
   applications: {description: As JSON from P(lvs.ha_web.role#lookup)., type: str, required: true}
   command: {description: For the shell., type: str}
+  databases: {description: Those that were replaced., type: list, elements: str, default: []}
+  folders: {description: Those that were restored., type: list, elements: str, default: []}
   timeout: {description: Seconds for a command. By default C(once_timeout)., type: int}
   page: {description: The maintenance page., type: str}
   now: {description: The controller's time in seconds since the epoch., type: int}
@@ -49,7 +52,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 applications:
-  description: For each its C(name), and C(output) of a command, or C(state) and C(errors) of V(verify).
+  description: For each its C(name), and C(output) of a command or of V(flush), or C(state) and C(errors) of V(verify).
   returned: success
   type: list
   elements: dict
@@ -64,6 +67,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lvs.ha_web.plugins.module_utils._application import (
+    caches,
     declared,
     maintenance,
     page_cache,
@@ -76,7 +80,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._application.model impo
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.node import Node
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.visit import attempts
 
-OPERATIONS = ["verify", "run", "install", "log_out", "renew", "maintenance", "clear_cache"]
+OPERATIONS = ["verify", "run", "install", "log_out", "renew", "maintenance", "clear_cache", "flush"]
 LINES = 2000
 
 
@@ -105,10 +109,24 @@ def run(application: Application, release: str, given: Mapping[str, Any]) -> str
     return commands.hook("install", release)
 
 
+def flush(application: Application, release: str, given: Mapping[str, Any], check_mode: bool) -> dict[str, Any]:
+    if not (release and caches.concern(application, given["databases"], given["folders"])):
+        return {}
+    if check_mode:
+        return {"changed": True}
+    caches.flush(application, release)
+    said = f"Emptied the caches of {application.name}."
+    if application.database and not application.flush:
+        said += " If it keeps one of its own outside its database, EMPTY THAT NOW, and declare the command flush."
+    return {"changed": True, "output": said}
+
+
 def operate(application: Application, given: Mapping[str, Any], check_mode: bool) -> dict[str, Any]:
     operation, release = given["operation"], Node(application).serving()
     if operation == "verify":
         return verify(application, release)
+    if operation == "flush":
+        return flush(application, release, given, check_mode)
     if not release:
         raise ReleaseError(f"{application.name} is not on this server. Run lvs.ha_web.site first.")
     if operation == "renew":
@@ -132,6 +150,8 @@ def main() -> None:
             "operation": {"type": "str", "choices": OPERATIONS, "required": True},
             "applications": {"type": "str", "required": True, "no_log": True},
             "command": {"type": "str"},
+            "databases": {"type": "list", "elements": "str", "default": []},
+            "folders": {"type": "list", "elements": "str", "default": []},
             "timeout": {"type": "int"},
             "page": {"type": "str"},
             "now": {"type": "int"},

@@ -1,6 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
+- name: Empty caches
+  ansible.builtin.import_playbook: ../flush_caches.yml
+  vars:
+    __replaced_databases: "{{ __backup_plan.databases | map(attribute='target') }}"
+    __replaced_folders: "{{ __backup_plan.folders | map(attribute='target') }}"
+
 - name: End the restore
   hosts: web
   gather_facts: false

@@ -75,6 +75,8 @@ class Application:
     once: str = ""
     once_back: str = ""
     once_timeout: int = 600
+    # When its data has been replaced, it empties its own caches.
+    flush: str = ""
     # When its secrets are renewed: a command, and a sentence.
     log_out: str = ""
     after_renewal: str = ""

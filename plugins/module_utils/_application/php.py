@@ -32,6 +32,7 @@ foreach (array_keys(opcache_get_status()['scripts'] ?? []) as $script) {
         strpos("$script/", "$path/") === 0 && opcache_invalidate($script, true);
     }
 }
+empty($_SERVER['WITH_DATA']) || !function_exists('apcu_clear_cache') || apcu_clear_cache();
 """
 
 
@@ -83,10 +84,13 @@ def is_running() -> bool:
     return os.path.exists(_HEALTH)
 
 
-def forget(application: Application, paths: Sequence[str], real: Sequence[str] = ()) -> None:
+def forget(
+    application: Application, paths: Sequence[str], real: Sequence[str] = (), *, with_data: bool = False
+) -> None:
     """Else a full cache would take no more scripts: it makes room only where it knows of some that are of no use.
 
-    Those that are ``real`` are not resolved: they may lie on storage that does not answer.
+    Those that are ``real`` are not resolved: they may lie on storage that does not answer. ``with_data`` also
+    empties APCu, which does not know whose its entries are.
     """
     # A PHP that does not run remembers nothing.
     with NamedTemporaryFile("w", dir=application.home, suffix=".php") as script, suppress(FastCgiError):
@@ -94,6 +98,7 @@ def forget(application: Application, paths: Sequence[str], real: Sequence[str] =
         script.flush()
         os.chmod(script.name, 0o644)
         request = {"REQUEST_METHOD": "GET", "SCRIPT_FILENAME": script.name, "SCRIPT_NAME": "/"}
+        request["WITH_DATA"] = "1" * with_data
         allowed = {"PHP_ADMIN_VALUE": f'opcache.restrict_api="{script.name}"'}
         own = _OF_A_USER.format(application.user)
         ask(

@@ -27,7 +27,7 @@ KEYS = (
     *("private", "access", "htaccess", "extensions", "upload_size", "cache", "login_cookies", "uncached", "revalidate"),
     *("published", "vary_headers", "vary_cookies", "ignored_cookies", "ignored_parameters", "fast_uploads"),
     *("user", "uid", "tasks", "workers", "build", "build_env", "dashboard_installs", "rewrites", "opcache_api"),
-    *("logins", "login_rate", "login_burst", "login_exempt", "log_out", "security_releases"),
+    *("logins", "login_rate", "login_burst", "login_exempt", "flush", "log_out", "security_releases"),
 )
 _INSIDE = re.compile(r"((?!\.{1,2}/)[A-Za-z0-9_.-]+/)+")
 _PATH = re.compile(r"/[A-Za-z0-9_./-]*")
@@ -121,6 +121,7 @@ def _application(name: str, entry: Entry, own_user: bool) -> Application:
         install=_command(entry, "install"),
         installer=entry.match("installer", _PATH, "the path of a URL", "Write /install.php."),
         not_undone=str(entry.get("not_undone", "")),
+        flush=_command(entry, "flush"),
         log_out=_command(entry, "log_out"),
         after_renewal=str(entry.get("after_renewal", "")),
         url=entry.match("url", _URL, "the address of a site", "Write https://www.example.org.").lower().rstrip("/"),

@@ -46,6 +46,7 @@ install: |
 # Pages that it has cached are older than this file, and so are made anew.
 once: &expire touch conf/local/local.php
 once_back: *expire
+flush: *expire
 # It makes new salts for its cookies. Plugins may have encrypted data with the former ones.
 log_out: |
   for salt in data/meta/_htcookiesalt data/meta/_htcookiesalt2; do

@@ -49,7 +49,8 @@ install: |
 once: |
   php vendor/drush/drush/drush.php updatedb --yes --no-cache-clear
   php vendor/drush/drush/drush.php cache:rebuild
-once_back: php vendor/drush/drush/drush.php cache:rebuild
+once_back: &rebuild php vendor/drush/drush/drush.php cache:rebuild
+flush: *rebuild
 not_undone: Older modules may not run on the tables of newer ones. Then restore a backup of the database.
 log_out: |
   php vendor/drush/drush/drush.php php:eval '$database = Drupal::database();

@@ -35,6 +35,7 @@ each: |
   php artisan config:cache
   php artisan route:cache
 once: php artisan migrate --force
+flush: php artisan cache:clear
 not_undone: Migrations stay. Only the newer release can take them back, by artisan migrate:rollback.
 log_out: find storage/framework/sessions/ -type f -delete
 after_renewal: What it has encrypted cannot be read until the setting APP_PREVIOUS_KEYS has the former APP_KEY.

@@ -22,3 +22,4 @@ files:
 each: |
   test ! -e .env.local.php || { echo ".env.local.php hides the settings: build without composer dump-env."; exit 1; }
   php bin/console cache:clear --no-interaction
+flush: php bin/console cache:pool:clear cache.global_clearer --no-interaction

@@ -40,6 +40,15 @@ once_back: *upgrade
 not_undone: WordPress before 6.8 cannot check the password of anybody who has logged in with 6.8 or later.
 security_releases: true
 list_updates: php .ha-web-wordpress.php updates
+# Only a drop-in makes the object cache outlive a request. It loads before plugins, and before a network may refuse to.
+flush: |
+  php -r '
+  $root = getenv("DOCUMENT_ROOT");
+  glob("$root/*/object-cache.php") || exit;
+  register_shutdown_function(fn () => wp_cache_flush() === false && exit(print "The object cache refuses."));
+  define("SHORTINIT", true);
+  $_SERVER += ["REQUEST_URI" => "/", "REQUEST_METHOD" => "GET"];
+  require is_file("$root/wp-load.php") ? "$root/wp-load.php" : "$root/wp/wp-load.php";'
 log_out: php .ha-web-wordpress.php log-out
 after_renewal: >-
   Revoke the application passwords in its users' profiles. Plugins that encrypt with its salts, as for mail or second
