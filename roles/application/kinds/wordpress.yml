@@ -21,6 +21,7 @@ uncached: [/wp-admin, /wp-login.php, /wp-cron.php]
 files:
   .ha-web-wordpress.php: {from: wordpress/commands.php}
   wp-content/mu-plugins/ha-web-copy.php: {from: wordpress/copy.php}
+  wp-content/mu-plugins/ha-web-engines.php: {from: wordpress/engines.php}
   wp-content/mu-plugins/ha-web-folders.php: {from: wordpress/folders.php}
   wp-content/mu-plugins/ha-web-paths.php: {from: wordpress/paths.php}
   wp-content/mu-plugins/ha-web-uploads.php: {from: wordpress/uploads.php}
