@@ -17,7 +17,6 @@
         settings: "{{ __backup_config.settings }}"
       register: __backup_named
 
-    # Its own variables are not those of the repository's server.
     - name: Note where the repository is
       ansible.builtin.set_fact:
         __backup_server: "{{ __backup_config.server }}"
@@ -30,7 +29,9 @@
       delegate_to: "{{ __backup_server.host }}"
       register: __backup_expired
       vars:
+        # These are read among the variables of that server.
+        server: "{{ hostvars[inventory_hostname]['__backup_server'] }}"
         ansible_connection: ssh
-        ansible_user: "{{ __backup_server.user or 'root' }}"
-        ansible_port: "{{ __backup_server.port or 22 }}"
+        ansible_user: "{{ server.user or 'root' }}"
+        ansible_port: "{{ server.port or 22 }}"
         ansible_become: false
