@@ -149,7 +149,7 @@ class Catalogue:
                 calendar.timegm(time.strptime(one["time"][:19], "%Y-%m-%dT%H:%M:%S")),
                 one.get("hostname", ""),
                 (one.get("paths") or [""])[0],
-                {tag.partition("=")[0]: tag.partition("=")[2] for tag in one["tags"]},
+                _named(one["tags"]),
             )
             for one in ours
         ]
@@ -250,6 +250,12 @@ class Catalogue:
                 yield f"  {one.id[:8]}  {one.date} UTC  {'' if one.kind == COMPLETE else one.kind + ': '}{one.contents}"
         if not self._restorable:
             yield "The repository has no backup yet."
+
+
+def _named(listed: Sequence[str]) -> dict[str, str]:
+    """What restic's rules count as complete is that here too, whatever other kind it claims."""
+    found = {tag.partition("=")[0]: tag.partition("=")[2] for tag in listed}
+    return {**found, "kind": COMPLETE} if f"kind={COMPLETE}" in listed else found
 
 
 def _only(by_id: Sequence[Backup], part: str) -> Backup:

@@ -132,7 +132,8 @@ def test_server_removes_old_backups_but_none_of_the_last_days(server):
 
 
 @pytest.mark.parametrize(
-    ("days_ago", "tags"), [(-5, "kind=complete,run=x"), (20, "kind=complete,run=x"), (30.001, "part=share/a,run=30")]
+    ("days_ago", "tags"),
+    [(-5, "kind=complete,run=x"), (20, "kind=complete,kind=,run=x"), (30.001, "part=share/a,run=30")],
 )
 def test_snapshot_with_a_false_date_pushes_nothing_out(server, days_ago, tags):
     store(server, 30.002, "part=share/a,run=30")
