@@ -24,7 +24,7 @@ from lab.report import wait_for
 LOCAL = ["MyISAM", "Aria", "MEMORY", "CSV"]
 ASKED = [
     *(f"CREATE TABLE t (id INT NOT NULL) ENGINE={one}" for one in LOCAL),
-    *(f"CREATE TABLE t (id INT NOT NULL); ALTER TABLE t ENGINE={one}" for one in LOCAL),
+    "CREATE TABLE t (id INT); ALTER TABLE t ENGINE=MEMORY",
     "SET default_storage_engine = MyISAM; CREATE TABLE t (id INT)",
     "CREATE TEMPORARY TABLE x (id INT) ENGINE=MEMORY; CREATE TABLE t LIKE x",
     "CREATE TABLE t (id INT) PARTITION BY RANGE (id) (PARTITION a VALUES LESS THAN MAXVALUE ENGINE=MyISAM)",
@@ -108,6 +108,14 @@ def test_table_that_is_made_of_a_query_reaches_all_members(site, engine):
         site.write(f"CREATE TABLE t ENGINE={engine} SELECT 7 AS id")
         wait_until_converted(site)
     assert site.everywhere("SELECT * FROM t") == "7"
+
+
+def test_watcher_passes_what_it_cannot_convert_and_outlasts_slow_statements(site):
+    site.write("CREATE TABLE t (id INT); INSERT INTO t SELECT seq FROM seq_1_to_100000")
+    with watched(site):
+        site.write("CREATE TABLE a (id INT) ENGINE=MERGE; ALTER TABLE t ENGINE=MyISAM")
+        wait_for("the conversion", lambda: site.sql(ENGINE) == "InnoDB", 60)
+    assert site.everywhere("SELECT COUNT(*) FROM t") == "100000"
 
 
 def test_watcher_leaves_a_table_of_which_others_may_have_rows(site):

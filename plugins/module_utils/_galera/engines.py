@@ -29,6 +29,8 @@ from .sql import GaleraError, Server, Session, identifier, literal
 
 # A member keeps the rows of these to itself.
 _LOCAL = ("MyISAM", "Aria", "MEMORY", "CSV", "ARCHIVE", "MRG_MyISAM")
+# In the names of the two tables that a conversion has for a moment.
+_BESIDE = "~ha_web_"
 _COUNTER = re.compile(r" AUTO_INCREMENT=\d+")
 # A transaction of any size is sent in pieces.
 _COPYING = f"{SETTINGS}, check_constraint_checks = 0, lock_wait_timeout = 60, wsrep_trx_fragment_size = {8 << 20}"
@@ -74,6 +76,8 @@ class Unreplicated:
     def convert_new(self) -> None:
         """Of one that no member has changed rows of. Its maker may still be altering it, so it stays if it is empty."""
         own = self.schema.qualified(self.name)
+        if _BESIDE in self.name:
+            return
         if self._engine() != "MRG_MyISAM" and not self.schema.server.query(f"SELECT 1 FROM {own} LIMIT 1"):
             # Some keys need the other way.
             with suppress(GaleraError):
@@ -103,7 +107,7 @@ class Unreplicated:
 
     def _beside(self, word: str) -> str:
         """It sorts after the table's own name. RENAME takes its locks in that order, and so is first in the queue."""
-        return f"{self.name[:40]}~ha_web_{word}_{zlib.crc32(self.name.encode()):08x}"
+        return f"{self.name[:40]}{_BESIDE}{word}_{zlib.crc32(self.name.encode()):08x}"
 
     def _definition(self) -> str:
         """Return it as InnoDB takes it, without the name."""

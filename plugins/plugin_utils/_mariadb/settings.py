@@ -93,6 +93,8 @@ def settings(
         "wsrep_on": "ON",
         "wsrep_provider": PROVIDER,
         "wsrep_provider_options": joined(options),
+        # With that plugin of MariaDB 11 the watcher could not change one of them.
+        "loose_plugin_wsrep_provider": "OFF",
         "wsrep_cluster_name": CLUSTER_NAME,
         "wsrep_node_name": host,
         "wsrep_node_address": address,
