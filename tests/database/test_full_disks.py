@@ -136,9 +136,11 @@ def writing(confirmed):
 
 
 def fill(name, left_mib):
-    with open(HOME / name / "data/.full", "ab") as file, suppress(OSError):
-        size = shutil.disk_usage(file.name).free - (left_mib << 20)
-        os.posix_fallocate(file.fileno(), file.tell(), size)
+    with open(HOME / name / "data/.full", "ab") as file:
+        while (size := shutil.disk_usage(file.name).free - (left_mib << 20)) > 0:
+            # The server may have taken some meanwhile.
+            with suppress(OSError):
+                os.posix_fallocate(file.fileno(), os.path.getsize(file.name), size)
 
 
 def overfill(name):

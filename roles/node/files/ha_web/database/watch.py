@@ -120,7 +120,7 @@ class Watcher:
         self._stopping = 0.0
         self._full_since = 0.0
         self._connected_at = 0.0
-        self._abstains = self._lacked_room = False
+        self._abstains = self._served = self._lacked_room = False
         self._figures: tuple[object, float] = (None, 0.0)
         self._converter = Converter(Server((*Server.local(config["socket"]).login, "--user=mysql")))
 
@@ -168,9 +168,10 @@ class Watcher:
             self._connected_at = now
         self._full_since = (self._full_since or now) if stalls_others(found, free_mib(self._config) - reserve) else 0.0
         full_s = now - self._full_since if self._full_since else None
-        # A writer that is voted out has confirmed rows that the others lack, and is left alone.
-        if serves(found):
+        # Up to the first look after it was voted out. A writer then has confirmed rows that the others lack.
+        if self._served:
             self._lacked_room = bool(self._config["vip"]) and not self._writer and is_full(self._config)
+        self._served = serves(found)
         return judge(
             found,
             disconnected_s=now - self._connected_at,
