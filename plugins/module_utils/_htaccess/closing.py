@@ -12,13 +12,18 @@ from contextlib import suppress
 from typing import Any
 
 from .._application.model import is_below
+from .._bounded import within
 from . import top
 from .denials import FORBIDS, REWRITES
 from .dumps import DUMPS, LEFT_BEHIND
 from .guards import closes
 from .search import Found, files, read
 
-_MOST = 30
+_MOST, _SECONDS = 30, 120
+
+
+class _LateError(Exception):
+    """No OSError, which the search passes over."""
 
 
 def obstacles(host: Mapping[str, Any]) -> Iterator[str]:
@@ -37,8 +42,19 @@ def obstacles(host: Mapping[str, Any]) -> Iterator[str]:
             )
 
 
-def notes(host: Mapping[str, Any], found: Iterable[Found]) -> Iterator[str]:
-    """``found`` is what the search has seen, also in the shares."""
+def notes(host: Mapping[str, Any], found: Iterable[Found]) -> list[str]:
+    """``found`` is what the search has seen, also in the shares. A plugin's rules may take any time to match."""
+    try:
+        with within(_SECONDS, _LateError()):
+            return list(_notes(host, found))
+    except (_LateError, RecursionError):
+        return [
+            f'Application "{host["name"]}": from now on strangers are refused what an .htaccess guards, and archives, '
+            "logs and tools. Its folders or rules are too many to list these files."
+        ]
+
+
+def _notes(host: Mapping[str, Any], found: Iterable[Found]) -> Iterator[str]:
     root = host["document_root"]
     text = _top(host)
     ruled = [one.url for one in found if one.host == host["name"] and one.url and one.kind in (FORBIDS, REWRITES)]

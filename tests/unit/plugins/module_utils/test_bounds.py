@@ -26,7 +26,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils import (
 )
 from ansible_collections.lvs.ha_web.plugins.module_utils._application import changes, commands, disk, visit, writable
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import ReleaseError
-from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess import denials, search, top
+from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess import closing, denials, search, top
 from ansible_collections.lvs.ha_web.plugins.module_utils._shares import mirror
 from ansible_collections.lvs.ha_web.plugins.module_utils._shares.mounts import ShareError
 from ansible_collections.lvs.ha_web.plugins.module_utils._users import owner_of
@@ -239,6 +239,15 @@ def test_search_for_htaccess_files_tells_a_limited_number(monkeypatch: pytest.Mo
             Path(f"{root}/{number}/.htaccess").write_text("Require all denied")
         found = search.search([search.Folder("shop", "", root, (), "")], [], "nobody", 60)
     assert sorted(one.kind for one in found) == [*[denials.ALL] * 3, search.UNFINISHED]
+
+
+def test_rule_that_takes_for_ever_to_match_holds_up_no_run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(closing, "_SECONDS", 0.1)
+    (tmp_path / ".htaccess").write_text('<FilesMatch "^(a+)+$">\nRequire all denied\n</FilesMatch>\n')
+    (tmp_path / f"{'a' * 60}.txt").touch()
+    host = {"name": "shop", "document_root": str(tmp_path), "allow_override": "None"}
+    [note] = closing.notes({**host, "access_only": [], "htaccess": [], "settled": []}, [])
+    assert "too many to list" in note
 
 
 def test_library_that_catches_the_timeout_is_stopped_again() -> None:

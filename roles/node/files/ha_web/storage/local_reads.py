@@ -133,7 +133,7 @@ def serve(pool: Pool) -> None:
                 connection, (asker, _port) = server.accept()
                 callers = {one: address for one, address in callers.items() if one.fileno() >= 0} | {connection: asker}
                 if len(callers) > _MOST_CALLERS:
-                    del callers[dropped := yielding(callers)]
+                    callers.pop(dropped := yielding(callers))
                     with suppress(OSError):
                         dropped.shutdown(socket.SHUT_RDWR)
                 threading.Thread(target=answer, args=(pool, connection, asker), daemon=True).start()
