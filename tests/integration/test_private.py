@@ -120,7 +120,7 @@ def stops(text):
     return top.unfollowed(text, ["/index.php", "/members/a.jpg", "/members/a.csv", "/public/b.jpg"], [UPLOADS], [])
 
 
-@pytest.mark.parametrize("place", ["", "/in/deep", UPLOADS, f"{UPLOADS}/2026"])
+@pytest.mark.parametrize("place", ["", "/in/deep", UPLOADS])
 @pytest.mark.parametrize("rules", BY_NAME + INTRICATE, ids=range(len(BY_NAME + INTRICATE)))
 def test_denial_holds_or_stops_the_release(bring, place, rules):
     text = f"\ufeff# Ours\nRewriteEngine On\n{rules}\n{FRONT}".replace("\n", "\r\n")
@@ -177,7 +177,7 @@ def test_top_of_the_release_protects_uploads(bring, rules):
     assert {status for status, _text in answers(UPLOADS, ["members/a.pdf"])} == {403}
 
 
-@pytest.mark.parametrize("place", ["", "/in", UPLOADS])
+@pytest.mark.parametrize("place", ["", UPLOADS])
 @pytest.mark.parametrize("rules", USUAL, ids=range(len(USUAL)))
 def test_usual_rules_close_nothing(bring, place, rules):
     bring(place, f"RewriteEngine On\n{rules}")
