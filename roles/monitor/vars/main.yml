@@ -6,8 +6,9 @@ __monitor_steps:
     - apt: {name: [gunicorn, logrotate, nginx, openssl, procps, python3-flask]}
     - user: {name: "{item}"}
       each: [ha-web-monitor, "{{ __monitor_web_user }}"]
-    - file: {path: "{item}", state: directory}
-      each: ["{{ __monitor_folder }}", "{{ __monitor_logs }}"]
+    - file: {path: "{{ __monitor_folder }}", state: directory}
+    # They have the names and addresses of its users.
+    - file: {path: "{{ __monitor_logs }}", state: directory, group: "{{ __monitor_web_user }}", mode: "0750"}
     - file: {path: "{{ __monitor_tls }}", state: directory, mode: "0700"}
     - copy: {content: "{item[content]}", dest: "{{ __monitor_tls }}/{item[file]}", mode: "0600"}
       each: "{{ __monitor_config.tls_files }}"
