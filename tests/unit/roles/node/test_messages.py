@@ -28,7 +28,7 @@ from ha_web.floating_address.providers import base
 from ha_web.logs import files
 from ha_web.logs.entry import dated
 from ha_web.logs.sources import File
-from ha_web.monitor import outside
+from ha_web.monitor import mailer, outside
 from ha_web.quarantine import heartbeats as quarantine
 from ha_web.quarantine import metrics, web_server
 from ha_web.quarantine.generations import Letter, Witness
@@ -283,12 +283,13 @@ def provider(**api: str) -> base.Provider:
     return providers.connect({"api": {"address": "203.0.113.1", **api}, "host": "a", "directors": directors})
 
 
-@pytest.mark.parametrize("name", ["hetzner", "digitalocean"])
+@pytest.mark.parametrize("name", ["hetzner", "digitalocean", "aws"])
 @pytest.mark.parametrize("status", [200, 500])
 def test_endless_answer_of_a_provider_is_given_up(name: str, status: int, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("no_proxy", "*")
     with endless(b"HTTP/1.1 %d -\r\n\r\n" % status, bytes(1 << 16)) as port:
-        api = provider(provider=name, token="secret", endpoint=f"http://127.0.0.1:{port}")
+        keys = {"token": "secret", "access_key": "AKIALAB", "secret_key": "secret", "region": "eu-central-1"}
+        api = provider(provider=name, endpoint=f"http://127.0.0.1:{port}", **keys)
         with pytest.raises(base.ApiError, match="more than 8 MiB"):
             api.holder()
 
@@ -318,6 +319,11 @@ def test_hook_that_prints_in_a_loop_ends_in_time_and_little_is_kept() -> None:
 @given(damaged(rb'uacme: {"detail": "no \"such\" name \ud800 \x"}', rb'{"detail": "\ud800"}'))
 def test_any_words_of_the_ca_are_one_line(said: bytes) -> None:
     assert authority.cause(said.decode(errors="replace")).isprintable()
+
+
+def test_endless_greeting_of_a_relay_is_given_up() -> None:
+    with endless(b"", b"220-more\r\n" * 100) as port, pytest.raises(OSError, match="more than 65536 bytes"):
+        mailer._Relay("127.0.0.1", port, "a.test")
 
 
 def test_receiver_of_alerts_that_drips_is_given_up(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -20,11 +20,24 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._copy import is_copy
 from .configuration import Configuration, Mail, Origin, load
 from .messenger import serve, signed
 from .outbox import Letter
-from .outside import IN_ALL, PATIENCE, UndeliveredError, cause, trust
+from .outside import PATIENCE, UndeliveredError, cause, trust
 
 _CHALLENGE, _LOGGED_IN = 334, 235
 # The queue of a copy takes mail from this address alone: roles/mail/templates/main.cf.j2.
+_LONGEST_REPLY = 1 << 16
 _QUEUE, _OF_ALERTS = "127.0.0.1", ("127.0.0.2", 0)
+
+
+class _Relay(smtplib.SMTP):
+    def getreply(self) -> tuple[int, bytes]:
+        """smtplib would read lines without end."""
+        if self.sock:
+            self.file = _bounded.stream(self.sock, _LONGEST_REPLY, PATIENCE)
+        return super().getreply()
+
+
+class _TlsRelay(_Relay, smtplib.SMTP_SSL):
+    pass
 
 
 class Mailer:
@@ -67,7 +80,7 @@ class Mailer:
     @contextmanager
     def _relay(self) -> Iterator[smtplib.SMTP]:
         try:
-            with _bounded.within(IN_ALL), closing(self._connect()) as relay:
+            with closing(self._connect()) as relay:
                 if self._access["tls"] == "starttls":
                     relay.starttls(context=trust(self._access["ca"]))
                 relay.ehlo_or_helo_if_needed()
@@ -89,8 +102,8 @@ class Mailer:
     def _connect(self) -> smtplib.SMTP:
         host, port = self._mail.relay, self._mail.port
         if self._access["tls"] == "tls":
-            return smtplib.SMTP_SSL(host, port, self._greeting, timeout=PATIENCE, context=trust(self._access["ca"]))
-        return smtplib.SMTP(host, port, self._greeting, PATIENCE, _OF_ALERTS if host == _QUEUE and is_copy() else None)
+            return _TlsRelay(host, port, self._greeting, timeout=PATIENCE, context=trust(self._access["ca"]))
+        return _Relay(host, port, self._greeting, PATIENCE, _OF_ALERTS if host == _QUEUE and is_copy() else None)
 
 
 def _log_in(relay: smtplib.SMTP, user: str, password: str) -> None:

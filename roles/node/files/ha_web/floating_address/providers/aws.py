@@ -5,10 +5,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import closing
 from typing import Any
 
 from ..election import NOBODY, STRANGER
-from .base import ApiError, Provider, refusal
+from .base import ApiError, Provider, refusal, whole
 
 # EC2 has its own idea of HTTP's statuses.
 _STATUSES = {"RequestLimitExceeded": 429, "InvalidAddress.NotFound": 404}
@@ -24,8 +25,17 @@ class Api(Provider):
         session = boto3.Session(self.api["access_key"], self.api["secret_key"], region_name=self.api["region"])
         config = Config(retries={"total_max_attempts": 1}, defaults_mode="legacy")
         self._client = session.client("ec2", endpoint_url=self.api.get("endpoint"), config=config)
+        self._client.meta.events.register("before-send", self._send)
         self._allocation = ""
         self._interfaces: dict[str, str] = {}
+
+    def _send(self, request: Any, **_event: object) -> Any:
+        """In the place of the SDK, which would read without a limit."""
+        request.stream_output = True
+        answer = self._client._endpoint.http_session.send(request)
+        with closing(answer.raw):
+            answer._content = whole(answer.raw.stream())
+        return answer
 
     def _request(self, name: str, **arguments: object) -> Any:
         try:
