@@ -17,23 +17,24 @@
   register: __copy_found
   when: not __copy_said and not __copy_marked and inventory_hostname == __copy_unasked[0]
 
-- name: Check that it is clear whether the cluster is a copy
+- name: Check that the cluster is no copy from an earlier release
   lvs.ha_web.assert:
-    that: not doubt
+    that: not __copy_found.site
     fail_msg: >-
-      {{ doubt }} Nothing was changed. Say what this cluster is: run site with -e restore_as=copy, which ends its tasks,
-      mail, heartbeat and backups, or with -e restore_as=successor if it is the real site. See docs/copies.md.
+      This cluster seems to be restored from {{ __copy_found.site }}, which still makes backups at another address.
+      {{ __copy_question }}
+  when: __copy_found is not skipped
+
+- name: Check that the hosts agree on whether they are a copy
+  lvs.ha_web.assert:
+    that: not unmarked
+    fail_msg: >-
+      Some hosts are those of a copy ({{ __copy_marked | map(attribute='key') | join(', ') }}), and others are not
+      ({{ unmarked }}). {{ __copy_question }}
   vars:
-    marked: "{{ __copy_marked | map(attribute='key') | join(', ') }}"
     unmarked: "{{ __copy_answers | selectattr('value.deployed') | rejectattr('value.mark') | map(attribute='key')
       | join(', ') }}"
-    doubt: >-
-      {%- if __copy_found.site | default('') -%}
-      This cluster seems to be restored from {{ __copy_found.site }}, which still makes backups at another address.
-      {%- elif marked and unmarked and inventory_hostname == __copy_hosts[0] -%}
-      Some hosts are those of a copy ({{ marked }}), and others are not ({{ unmarked }}).
-      {%- else -%}{{ '' }}{%- endif -%}
-  when: not __copy_said
+  when: not __copy_said and __copy_marked is truthy and inventory_hostname == __copy_hosts[0]
 
 - name: Mark the host as one of a copy
   lvs.ha_web.ensure:
@@ -51,7 +52,7 @@
   ansible.builtin.debug:
     msg: >-
       This cluster is a copy: no tasks, workers, applications' mail, heartbeat or backups.
-      {{- '' if __copy_marked else ' It still has its keys: run renew_secrets, and raise acme_key_generation.' }}
+      {{ '' if __copy_marked else 'It still has its keys: run renew_secrets, and raise acme_key_generation.' }}
   when: __copy_marking is not skipped and inventory_hostname == __copy_hosts[0]
 
 # The other servers then take them as they would after missing a renewal.

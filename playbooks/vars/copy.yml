@@ -12,3 +12,6 @@ __copy_answers: "{{ dict((__copy_hosts + __copy_outside | map(attribute='item'))
 __copy_marked: "{{ __copy_answers | selectattr('value.mark') }}"
 # They back up since a release that has marked no copies.
 __copy_unasked: "{{ __copy_answers | selectattr('value.unasked') | map(attribute='key') | select('in', __copy_hosts) }}"
+__copy_question: >-
+  Nothing was changed. Say what this cluster is: run site with -e restore_as=copy, which ends its tasks, mail, heartbeat
+  and backups, or with -e restore_as=successor if it is the real site. See docs/copies.md.
