@@ -7,7 +7,8 @@
     shares: "{{ item.1 }}"
     former: "{{ __application_hosts | map('extract', hostvars, ['__application_users', 'former']) | flatten | unique }}"
   delegate_to: "{{ item.0 or inventory_hostname }}"
-  loop: "{{ __application_handovers | groupby('host') if inventory_hostname == __application_hosts[0] else [] }}"
+  loop: "{{ __application_handovers | groupby('host') | map('list')
+    if inventory_hostname == __application_hosts[0] else [] }}"
   loop_control:
     label: "{{ item.1 | map(attribute='name') | join(', ') }}"
   any_errors_fatal: true

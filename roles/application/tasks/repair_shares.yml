@@ -8,7 +8,7 @@
   delegate_to: "{{ item.0 or inventory_hostname }}"
   # Those of users of their own have Apache's group.
   loop: "{{ __application_config.shares | selectattr('group', 'eq', '60999') | selectattr('application')
-    | rejectattr('host', 'in', ha_web_unreachable | default([])) | groupby('host')
+    | rejectattr('host', 'in', ha_web_unreachable | default([])) | groupby('host') | map('list')
     if inventory_hostname == __application_hosts[0] else [] }}"
   loop_control:
     label: "{{ item.1 | map(attribute='name') | join(', ') }}"
