@@ -488,3 +488,9 @@ def test_the_key_and_the_kinds(keys: dict[str, object], installs: bool, problem:
     assert [problem in str(found) for found in problems.found] == [True] * bool(problem)
     if one.changeable:
         assert f"'{str(installs).lower()}' === 'true'" in one.files["wp-content/mu-plugins/ha-web-installs.php"]
+
+
+def test_the_service_has_all_its_code_when_it_starts() -> None:
+    """It may outlive the folder of its package."""
+    code = "import sys, ha_web.releases.daemon; sys.exit('ha_web.wordpress.look' not in sys.modules)"
+    subprocess.run([sys.executable, "-c", code], env={"PYTHONPATH": ":".join(sys.path)}, check=True)

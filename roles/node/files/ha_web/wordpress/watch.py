@@ -12,6 +12,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import publish
 
 from ..releases.settings import Settings
 from . import record
+from .look import look
 from .record import LATEST_S, Record
 
 
@@ -22,9 +23,6 @@ def watch(settings: Settings, heard: Collection[str], now: float) -> None:
         about = f"{live.release(application)} {application.security_releases} {declared.digest(application)}"
         # The clock may have been set back.
         if one.about != about or not now < one.due <= now + LATEST_S:
-            # TLS would cost the service memory all day.
-            from .look import look  # noqa: PLC0415
-
             one = look(settings, application, one, heard, now)
             one.about = about
         if one.version:
