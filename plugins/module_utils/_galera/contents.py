@@ -97,8 +97,8 @@ class Contents:
     @property
     def _digest(self) -> str:
         """Of a row. The server computes it from what it stores, so it shows what a dump gets wrong."""
-        cells = "".join(f", IFNULL(MD5({one.exact()[0]}), '-')" for one in self.columns)
-        return f"CAST(CONV(LEFT(MD5(CONCAT(''{cells})), 15), 16, 10) AS UNSIGNED)"
+        cells = "".join(f", IFNULL(CRC32({one.exact()[0]}), '-')" for one in self.columns)
+        return f"CRC32(CONCAT_WS(',', ''{cells}))"
 
     def checksum(self, session: Session) -> Checksum:
         [(rows, total)] = session.ask(f"SELECT COUNT(*), IFNULL(SUM({self._digest}), 0) FROM {self._source}")

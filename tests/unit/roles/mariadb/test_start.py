@@ -127,3 +127,8 @@ def test_an_arbitrator_lets_galera_decide_and_nobody_found() -> None:
 def test_member_must_reach_all_that_are_in_the_cluster(cluster: tuple[str, ...], missed: list[str]) -> None:
     config = {"peers": {"db2": "2", "db3": "3"}, "arbitrators": ["9"]}
     assert out_of_reach(config, Peer("db2", "serving", members=cluster), lambda one: one == "2") == missed
+
+
+def test_last_member_does_not_wait_for_those_that_a_full_disk_kept_in_its_list() -> None:
+    state = State("aa", last_to_leave=True, remembers_members=True)
+    assert without_cluster(state, [Peer("db2", "stopped"), Peer("db3", "stopped")]) == [FOUND]

@@ -128,10 +128,11 @@ def without_cluster(state: State, peers: list[Peer], arbitrator: bool = False) -
     unclear = [one for one in peers if one.answer not in ("stopped", "outside", "silent")]
     unclear += [one for one in without if one.cluster.strip("0-") and one.cluster != state.cluster]
     majority = 2 * (len(without) + 1) > len(peers) + 1
-    if state.remembers_members and not unclear and (majority or arbitrator):
-        return []
+    # First, since on a full disk Galera still sets this mark, and keeps an outdated list of members.
     if state.last_to_leave and not unclear and majority:
         return [FOUND]
+    if state.remembers_members and not unclear and (majority or arbitrator):
+        return []
     answers = "; ".join(f"{one.name}: {one.answer}" for one in peers) or "it has none"
     return Wait(f"no member serves ({answers}). If that lasts, run the playbook lvs.ha_web.database_recover")
 
