@@ -152,10 +152,46 @@ def waits(name):
     return (HOME / name / "waiting").exists()
 
 
+def holder():
+    def holders():
+        return [x for x in MEMBERS if "writer 1" in (HOME / x / "figures").read_text()]
+
+    wait_for("a writer", holders, 60)
+    return holders()[0]
+
+
+def overfill_until_gone(name, at):
+    """InnoDB ends its server when it cannot undo a row for lack of room. One that cannot apply a row is voted out."""
+    fill(name, 0)
+    wait_for(f"{name} to fall", lambda: overfill(at) or not votes(name), 120)
+
+
+def pass_the_reserve():
+    """The watchers wait by their rank, so this makes them act together."""
+    for name in MEMBERS:
+        rank = int(ask(name, "SHOW STATUS LIKE 'wsrep_local_index'")[0][1])
+        threading.Timer((2 - rank) / 2, fill, (name, 20)).start()
+    wait_for("one to leave", lambda: sorted(map(votes, MEMBERS)) == [0, 2, 2] and any(map(waits, MEMBERS)), 60)
+
+
+def writer_falls():
+    pass_the_reserve()
+    overfill_until_gone(holder(), holder())
+
+
+def all_fall():
+    pass_the_reserve()
+    last = holder()
+    [other] = (x for x in MEMBERS if votes(x) and x != last)
+    overfill_until_gone(other, last)
+    wait_for(f"{other} to wait", lambda: waits(other), 60)
+    # The last one serves alone if the other was voted out, and not if that has crashed.
+    overfill_until_gone(last, last)
+
+
 @pytest.mark.usefixtures("hosts")
-@pytest.mark.parametrize(("left_mib", "last"), [(20, 1), (20, 0), (0, None)], ids=["writer", "other", "all at once"])
-def test_cluster_gets_up_when_there_is_room_again(left_mib, last):
-    """They pass their reserve in one moment, and then one or both of those that stay have no byte left."""
+@pytest.mark.parametrize("accident", [writer_falls, all_fall])
+def test_cluster_gets_up_when_there_is_room_again(accident):
     confirmed = []
     ask(
         min(MEMBERS),
@@ -164,18 +200,12 @@ def test_cluster_gets_up_when_there_is_room_again(left_mib, last):
     )
     with writing(confirmed):
         wait_for("rows", lambda: len(confirmed) > 20, 60)
-        # The watchers wait by their rank, so this makes them act together.
-        for rank, name in sorted((int(ask(x, "SHOW STATUS LIKE 'wsrep_local_index'")[0][1]), x) for x in MEMBERS):
-            threading.Timer((2 - rank) / 2, fill, (name, left_mib)).start()
-        wait_for("one to leave", lambda: sorted(map(votes, MEMBERS)) == [0, 2, 2], 60)
-        writer, other = sorted(
-            filter(votes, MEMBERS), key=lambda x: "writer 1" not in (HOME / x / "figures").read_text()
-        )
-        for name in (other, writer) if last is None else [(other, writer)[last]]:
-            fill(name, 0)
-        # InnoDB ends its server when it cannot undo a row for lack of room.
-        wait_for("a member to fall", lambda: overfill(writer) or any(map(waits, (writer, other))), 120)
+        # As on a disk without a free block, Galera cannot note who has left.
         for name in MEMBERS:
+            (HOME / name / "data/gvwstate.dat.tmp").mkdir()
+        accident()
+        for name in MEMBERS:
+            (HOME / name / "data/gvwstate.dat.tmp").rmdir()
             (HOME / name / "data/.full").unlink()
         wait_for("all members", lambda: [*map(votes, MEMBERS)] == [3] * 3, 240)
         before = len(confirmed)
