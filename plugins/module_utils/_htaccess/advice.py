@@ -50,7 +50,9 @@ class Site:
     def folders(self) -> list[Folder]:
         """Return the document root and the aliases."""
         closed = [url for url in self._access if self._reaches_apache(url)]
-        release = (tuple(self._host["access_only"]), tuple(self._host["settled"])) if self._is_followed("") else None
+        # During an upgrade the timer can find the settings of the former version.
+        settled = tuple(self._host.get("settled", ()))
+        release = (tuple(self._host["access_only"]), settled) if self._is_followed("") else None
         return [
             Folder(self.name, url, path, (*closed, *others), url, release=release)
             for url, path in self._folders.items()

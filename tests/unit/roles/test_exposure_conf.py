@@ -406,3 +406,8 @@ def test_what_drupal_denies_is_told_unless_patterns_close_it(private: str, warne
     [host] = hosts.read({"virtual_hosts": [{"name": "app"}], "applications": ["app"]})[0]
     site = Site({**asdict(host), "access": [{"path": private, "allow": [], "adds": True}]}, [], None)
     assert bool(list(site.advice([Found("app", "", "of_drupal")]))) is warned
+
+
+def test_search_takes_the_settings_of_the_former_version() -> None:
+    [host] = hosts.read({"virtual_hosts": [{"name": "app"}], "applications": ["app"]})[0]
+    assert Site({key: value for key, value in asdict(host).items() if key != "settled"}, [], None).folders()
