@@ -12,7 +12,7 @@ bugfixes:
   - The monitor and ``ha-web status`` report a daemon that is restarted time after time.
   - The unit ``ha-web-keep`` also repairs changed kernel parameters such as ``ip_forward`` and ``rp_filter``,
     flushed routing tables and rules, and a flushed table of nftables. It repeats a repair that has failed, and mends
-    the overlay first.
+    the overlay first. It restarts a keepalived whose IPVS table was cleared.
   - Files that a full disk has left half made on replicated storage heal when there is room again. They gave
     ``Stale file handle``, and blocked updates.
   - A folder that several hosts have created in the same moment is healed, if the copies that lose hold no file.

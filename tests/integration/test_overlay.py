@@ -28,6 +28,8 @@ case "$*" in
 list-units*) printf 'ha-web-%s.service\\n' firewall handover overlay ;;
 reload*firewall*) nft --file /etc/ha-web/firewall.nft ;;
 reload*) unit=${{3#ha-web-}}; {SCRIPTS}/${{unit%.service}}.sh start ;;
+is-active*keepalived) ;;
+restart*keepalived) ipvsadm --restore </etc/keepalived/table ;;
 *) false ;;
 esac
 """
@@ -37,7 +39,8 @@ table inet ha_web { chain input { type filter hook input priority 0; policy drop
 PARAMETERS = "net.ipv4.tcp_fwmark_accept=1\nnet.ipv4.fwmark_reflect=1\nnet.ipv4.conf.all.arp_announce=2\n"
 OWN_NETWORK = "ip route replace default via 172.31.1.1 dev eth0 onlink"
 STATE = """ip -4 route show table all | grep -v broadcast | sort; ip -4 rule | grep -v default | sort
-ip -4 -brief address; ip -oneline link show haweb0; nft --stateless --terse list ruleset | sort
+ip -4 -brief address; ip -oneline link show haweb0; ipvsadm --save --numeric | sort
+nft --stateless --terse list ruleset | sort
 cd /proc/sys/net/ipv4; grep . *fwmark_accept fwmark_reflect conf/all/arp_announce
 cd conf/haweb0; grep . forwarding accept_local rp_filter"""
 
@@ -176,6 +179,10 @@ def keeper(servers, tmp_path_factory):
     (etc / "ha-web/firewall.nft").write_text(FIREWALL)
     (etc / "sysctl.d").mkdir()
     (etc / "sysctl.d/60-ha-web-test.conf").write_text(PARAMETERS)
+    (etc / "keepalived").mkdir()
+    (etc / "keepalived/keepalived.conf").write_text(f"virtual_server {VIP} 80 {{\n}}\n")
+    (etc / "keepalived/table").write_text(run("host1", "ipvsadm --save --numeric"))
+    Path("/run/checkers.pid").write_text("1\n")
     with subprocess.Popen(
         ["ip", "netns", "exec", "host1", SCRIPTS / "keep.sh", "watch"],
         env={"PATH": f"{tools}:{os.environ['PATH']}", "NOTIFY_SOCKET": ""},
@@ -186,6 +193,7 @@ def keeper(servers, tmp_path_factory):
             yield
         finally:
             os.killpg(process.pid, signal.SIGKILL)
+            Path("/run/checkers.pid").unlink(missing_ok=True)
 
 
 def wait_until(holds):
@@ -214,6 +222,8 @@ def wait_until(holds):
         "nft flush table inet ha_web",
         "nft flush table inet ha_web_overlay",
         "nft flush table ip ha_web_handover",
+        # The keeper must have seen the table filled, and looks once a second.
+        "sleep 2; ipvsadm --clear",
     ],
 )
 def test_what_others_change_comes_back(keeper, connections, damage):

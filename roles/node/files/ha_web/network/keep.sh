@@ -115,6 +115,21 @@ parameters_hold() {
     done
 }
 
+# keepalived does not notice `ipvsadm --clear`, and a reload adds nothing. It may empty the table itself for a moment.
+refill_ipvs() {
+    local file checker='' lines
+    for file in /run/{,keepalived/}checkers.pid; do [[ ! -f $file ]] || read -r checker <"$file"; done
+    [[ $checker && -f /proc/net/ip_vs ]] || return 0
+    mapfile -n 4 lines </proc/net/ip_vs
+    if ((${#lines[@]} > 3)); then
+        filled_by=$checker empty=0
+    elif [[ $checker == "${filled_by:-}" ]] && ((++empty == 2)); then
+        grep -q '^virtual_server ' /etc/keepalived/keepalived.conf && systemctl is-active --quiet keepalived || return 0
+        echo 'The table of IPVS was cleared'
+        systemctl restart --no-block --job-mode=fail keepalived
+    fi
+}
+
 # SECONDS jumps with the clock.
 tick() { IFS=. read -r now _ </proc/uptime; }
 
@@ -140,6 +155,7 @@ watch)
         if ! matters "$line"; then
             ((now > ${polled:-0})) || continue
             polled=$now
+            refill_ipvs
             if [[ $due ]]; then ((now >= due)) || continue; else parameters_hold && continue; fi
         fi
         # A change comes in many lines: the look comes when they pause, or after 2 s.
