@@ -8,13 +8,14 @@ import subprocess
 import sysconfig
 import tempfile
 from collections.abc import Sequence
+from functools import partial
 from pathlib import Path
 from typing import IO
 
-from . import cache
+from . import cache, debian
 from .engine import image
 from .report import say
-from .settings import CACHE, REPO
+from .settings import CACHE, NODE_BARE, NODE_STACK, REPO
 from .tools import pythons
 
 # Set inside.
@@ -33,7 +34,11 @@ ip link set lo up; cd "$repo"; "$@"; exit $?
 """
 
 
-def _system(release: str) -> Path:
+def _system(release: str, more: Sequence[str]) -> Path:
+    if more:
+        packages = (*NODE_BARE, *NODE_STACK, *more)
+        build = partial(debian.bootstrap, release, packages)
+        return cache.get(CACHE, f"chroot-more-{release}", cache.key(release, packages), build)
     archive = image.archive(release, "stack", say)
 
     def unpack(part: Path) -> None:
@@ -43,8 +48,11 @@ def _system(release: str) -> Path:
     return cache.get(CACHE, f"chroot-{release}", cache.key(archive.name), unpack)
 
 
-def run(release: str, command: Sequence[str], output: IO[bytes] | None = None) -> int:
-    """Run a command there, in the repository's folder and with its Python packages; return the exit code."""
+def run(release: str, command: Sequence[str], output: IO[bytes] | None = None, more: Sequence[str] = ()) -> int:
+    """Run a command there, in the repository's folder and with its Python packages; return the exit code.
+
+    The system has the packages of a node, and ``more``.
+    """
     packages = (pythons.packages(release), Path(sysconfig.get_path("purelib")).resolve())
     environment = {
         "PATH": "/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
@@ -55,6 +63,6 @@ def run(release: str, command: Sequence[str], output: IO[bytes] | None = None) -
         MARK: release,
     }
     with tempfile.TemporaryDirectory(prefix="ha-web-chroot-", dir="/var/tmp") as scratch:
-        folders = map(str, (_system(release), scratch, REPO, CACHE))
+        folders = map(str, (_system(release, more), scratch, REPO, CACHE))
         words = [*_ALONE, "sh", "-ec", _ENTER, "sh", *folders, *command]
         return subprocess.call(words, env=environment, stdin=subprocess.DEVNULL, stdout=output, stderr=output)

@@ -16,6 +16,14 @@ from ..settings import RELEASES
 
 # Its words and its repairs differ from those of Debian 12's.
 _NEWER_RESTIC = [f"tests/unit/plugins/module_utils/backup/test_backup_{name}.py" for name in ("damage", "files")]
+# Their programs would start services on a developer's machine, so make unit passes over them where those are missing.
+_WITH_DAEMONS = [
+    "tests/unit/plugins/module_utils/backup/test_backup_append_only.py",
+    "tests/unit/plugins/module_utils/test_application_caches.py",
+    "tests/unit/plugins/plugin_utils/application/test_application_trial.py",
+    "tests/unit/roles/test_mail_refusals.py",
+]
+_DAEMONS = ("postfix", "libsasl2-modules", "rclone")
 
 
 def run(arguments: Sequence[str]) -> int:
@@ -26,10 +34,12 @@ def run(arguments: Sequence[str]) -> int:
 
 
 def _run(arguments: Sequence[str], release: str) -> int:
-    paths = " ".join(["tests/database", *_NEWER_RESTIC * (release != "bookworm")])
+    first = release == RELEASES[0]
+    paths = " ".join(["tests/database", *_NEWER_RESTIC * (release != "bookworm"), *_WITH_DAEMONS * first])
     pytest = ["python3", "-m", "pytest", f"--override-ini=testpaths={paths}", *arguments]
     with tempfile.TemporaryFile() as output:
-        code = chroot.run(release, ["env", f"SEEDS={os.environ.get('SEEDS', '')}", *pytest], output)
+        command = ["env", f"SEEDS={os.environ.get('SEEDS', '')}", *pytest]
+        code = chroot.run(release, command, output, _DAEMONS * first)
         output.seek(0)
         say(f"Debian {release}\n{output.read().decode(errors='replace')}")
     return code

@@ -158,7 +158,7 @@ _GUEST_MASKED = (
 
 
 # The guest's own dockerd, on the kernel of this machine: in the guest's it takes five times as long.
-_ON_THIS_KERNEL = ("unshare", "--mount", "--pid", "--fork", "--kill-child", "sh", "-euc")
+_ON_THIS_KERNEL = ("env", "--unset=DOCKER_HOST", "unshare", "--mount", "--pid", "--fork", "--kill-child", "sh", "-euc")
 _IMPORT = """\
 mount --bind "$0" "$0"
 cd "$0"
