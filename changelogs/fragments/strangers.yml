@@ -1,21 +1,22 @@
 ---
 breaking_changes:
   - >-
-    Each application has its own user and pool by default. Run ``site`` once, without tags or limit and with all web servers
-    up, before any other playbook. Requests wait for a few seconds while the shares change hands. Until then applications
-    could read each other's secrets, and sessions that are open stay valid at all of them, so run ``renew_secrets`` afterwards
-    if they do not trust each other. Write ``user: false`` for an application that must stay ``www-data``, for example because
-    it writes to a folder outside its ``shared`` and ``local`` ones, or because a task of ``ha_web_tasks`` writes to its share.
+    Each application has its own user and pool by default. Run ``site`` once, without tags or limit and with all web
+    servers up, before any other playbook. Requests wait for a few seconds while the shares change hands. Until then
+    applications could read each other's secrets, and sessions that are open stay valid at all of them, so run
+    ``renew_secrets`` afterwards if they do not trust each other. Write ``user: false`` for an application that must
+    stay ``www-data``, for example because it writes to a folder outside its ``shared`` and ``local`` ones, or because
+    a task of ``ha_web_tasks`` writes to its share.
   - >-
-    The share of an application with its own user cannot have ``owner``, ``group`` or ``squash: all``, and one on a server that
-    is not ours must be given to that user. ``site`` stops before any change, and names the remedy.
+    The share of an application with its own user cannot have ``owner``, ``group`` or ``squash: all``, and one on a
+    server that is not ours must be given to that user. ``site`` stops before any change, and names the remedy.
   - >-
-    With applications, PHP's sessions are in the database wherever the cluster has one, and ``site`` takes the open ones along. A pool with
-    ``chroot``, ``session.auto_start`` or an ``open_basedir`` among its settings is refused there; keep its sessions in files
-    with ``php_sessions: {store: shared}`` or ``{store: files}``.
+    With applications, PHP's sessions are in the database wherever the cluster has one, and ``site`` takes the open
+    ones along. A pool with ``chroot``, ``session.auto_start`` or an ``open_basedir`` among its settings is refused
+    there; keep its sessions in files with ``php_sessions: {store: shared}`` or ``{store: files}``.
   - >-
-    In redis and memcached each application has its own sessions, so visitors must log in once more. With one application you
-    can keep them, by ``php_pools: [{name: www}, {name: app-NAME, sessions_of: www}]``.
+    In redis and memcached each application has its own sessions, so visitors must log in once more. With one
+    application you can keep them, by ``php_pools: [{name: www}, {name: app-NAME, sessions_of: www}]``.
   - >-
     APCu is closed to applications that could read each other's entries there. See the README of the role ``php``.
   - >-
@@ -25,7 +26,8 @@ security_fixes:
   - Local users could read the metrics, Prometheus and the output of all tasks.
 minor_changes:
   - >-
-    PHP-FPM, tasks and workers have a limit of memory, ``php_memory_max``, and ImageMagick keeps large pictures on the disk.
+    PHP-FPM, tasks and workers have a limit of memory, ``php_memory_max``, and ImageMagick keeps large pictures on the
+    disk.
   - >-
     ``audit`` finds files of another user in an application's share, and ``site`` gives them to the application.
 bugfixes:

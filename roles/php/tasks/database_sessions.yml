@@ -16,7 +16,7 @@
     __php_config: "{{ lookup('lvs.ha_web.role', 'php', version=__php_version, hardware=__php_hardware) }}"
   no_log: true
 
-# Servers with different stores would lose what visitors change. So all of them switch at one moment, after their reloads.
+# Servers with different stores would lose what visitors change. So all switch at one moment, after their reloads.
 - name: Postpone the switch of sessions from files to the database
   when: __php_sessions_in_files and __reload_later | default(false) and not ansible_check_mode
   block:

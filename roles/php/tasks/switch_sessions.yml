@@ -22,7 +22,8 @@
       - --clear-groups
       - "{{ __php_command }}"
       - -r
-      - require "DatabaseSessions.php"; (new HaWeb\DatabaseSessions(json_decode(fgets(STDIN), true)))->takeOver($argv[1]);
+      - require "DatabaseSessions.php";
+        (new HaWeb\DatabaseSessions(json_decode(fgets(STDIN), true)))->takeOver($argv[1]);
       - "{{ item.former_files }}"
     chdir: "{{ __php_config.session_folder }}"
     stdin: "{{ item | to_json }}"

@@ -15,7 +15,8 @@
       echo configured "$@"
       echo running $(for one; do test ! -e "/run/php/php$one-fpm.pid" || echo "$one"; done)
       if grep --quiet --no-messages 'session.save_handler] = "files"' /etc/php/*/fpm/php-fpm.conf ||
-        test -n "$(find {{ __php_switch }} -newermt tomorrow 2>/dev/null)"; then echo sessions in files; else echo no; fi
+        test -n "$(find {{ __php_switch }} -newermt tomorrow 2>/dev/null)"
+      then echo sessions in files; else echo no; fi
       set -- /usr/sbin/php-fpm[0-9]*
       if test $# = 1 && test -x "$1"; then echo "${1##*fpm}"; else
         apt-cache madison php-fpm | sed --quiet --regexp-extended '$s/^[^|]*[|] *[0-9]+:([0-9]+[.][0-9]+).*/\1/p'
