@@ -18,7 +18,8 @@ breaking_changes:
     In redis and memcached each application has its own sessions, so visitors must log in once more. With one
     application you can keep them, by ``php_pools: [{name: www}, {name: app-NAME, sessions_of: www}]``.
   - >-
-    APCu is closed to applications that could read each other's entries there. See the README of the role ``php``.
+    APCu is off where applications have several users, since they could read each other's entries. If they trust each
+    other, write ``php_settings: {apc.enabled: true}``.
   - >-
     Metrics are closed without the firewall too. Name a Prometheus of your own in ``exporter_clients``.
 security_fixes:

@@ -34,7 +34,7 @@ options:
   former: {description: The numbers of the former users., type: list, elements: int, default: []}
   sessions: {description: The folder above those of the pools; empty to copy no sessions., type: str, default: ""}
   leads: {description: Whether this server copies the sessions of a share., type: bool, default: false}
-  session_keys: {description: As JSON by pool; those of sessions in the database., type: str, default: "{}"}
+  session_keys: {description: As JSON by pool; those of sessions in the database., type: str}
 attributes:
   check_mode:
     description: Changes nothing.
@@ -79,7 +79,7 @@ def main() -> None:
             "former": {"type": "list", "elements": "int", "default": []},
             "sessions": {"type": "str", "default": ""},
             "leads": {"type": "bool", "default": False},
-            "session_keys": {"type": "str", "default": "{}", "no_log": True},
+            "session_keys": {"type": "str", "no_log": True},
         },
         supports_check_mode=True,
     )
@@ -97,7 +97,7 @@ def main() -> None:
         elif step in ("lend", "give", "settle"):
             hand_over(step, given["shares"], given["former"])
         elif step == "take":
-            users.take(given["sessions"], given["leads"], json.loads(given["session_keys"]))
+            users.take(given["sessions"], given["leads"], json.loads(given["session_keys"] or "{}"))
         else:
             getattr(users, step)()
     except (ReleaseError, OSError) as error:

@@ -22,9 +22,9 @@ HABITS = Habits(BLOG, "private", {"download": 4, "session": 2, "post": 60, "uplo
 SUBSCRIBERS = """CREATE TABLE blog.wp_subscribers (id INT AUTO_INCREMENT PRIMARY KEY, email TEXT) ENGINE=MyISAM;
     INSERT INTO blog.wp_subscribers (email) VALUES ('first@example.test'), ('second@example.test')"""
 # As a plugin's converter: it takes memory beside memory_limit.
-GREEDY = "<?php exec('tail /dev/zero', $lines, $code); http_response_code($code ? 500 : 200);"
+GREEDY = "<?php exec('php hoard.php', $lines, $code); http_response_code($code ? 500 : 200);"
 HOARD = "<?php ini_set('memory_limit', '-1'); for (;;) { $all[] = str_repeat('x', 1 << 24); }"
-CACHE = "<?php echo function_exists('apcu_store') ? 'open' : 'closed';"
+CACHE = "<?php echo apcu_store('secret', 1) ? 'open' : 'closed';"
 PHOTO = """php -d memory_limit=1G -r '$photo = imagecreatetruecolor(8000, 6000);
     imagefilledellipse($photo, 4000, 3000, 5000, 4000, 0x3366cc); imagejpeg($photo, "/root/photo.jpg");'"""
 KILLED = "cat /sys/fs/cgroup/system.slice/{}.service/memory.events"
@@ -120,7 +120,7 @@ def test_nothing_on_a_host_shows_an_application_to_another(site):
 
 def test_a_share_with_the_wrong_owner_is_a_finding_and_is_repaired(site):
     cluster, paid = site.cluster, f"{MOUNT}/paid/book.pdf"
-    cluster.run("host1", f"mkdir {MOUNT}/paid && echo paid >{paid} && chown -R www-data: {MOUNT}")
+    cluster.run("host1", f"mkdir -p {MOUNT}/paid && echo paid >{paid} && chown -R www-data: {MOUNT}")
     status.wait_until(cluster, "host1", "the finding", lambda seen: "belongs to another user" in str(seen["faults"]))
     assert "belongs to another user than that of blog" in site.refused("audit")
     site.run()

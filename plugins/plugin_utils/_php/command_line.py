@@ -15,7 +15,7 @@ DATABASE_TIMEOUT = "mysqlnd.net_read_timeout"
 _OF_REQUESTS = re.compile(
     r"memory_limit|max_execution_time|max_input_time|disable_(functions|classes)|open_basedir|allow_url_fopen"
     r"|auto_(ap|pre)pend_file|display_(startup_)?errors|(html|log)_errors|error_log|implicit_flush|output_\w+"
-    r"|register_argc_argv|variables_order|sys_temp_dir|(zend_)?extension|zlib\..*|opcache\..*|session\..*"
+    r"|register_argc_argv|variables_order|sys_temp_dir|(zend_)?extension|zlib\..*|opcache\..*|session\..*|apc\.enabled"
 )
 _DIRECTIVE = re.compile(r"php_(?:admin_)?(?:value|flag)\[(.+)\]")
 # One statement of a migration or a report may take longer than any page.

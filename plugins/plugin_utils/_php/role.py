@@ -20,7 +20,7 @@ from .._fields import Problems, whole
 from .._inventory import plain
 from .._mail.role import submission
 from .._role import Role
-from . import apcu, command_line, database_sessions
+from . import command_line, database_sessions
 from .pools import OBSOLETE, PM_KEYS, SHARED_SESSIONS, ini, leaves_store_open, read, store_of, unknown_packages
 
 # What tasks may show of a pool: its directives can hold secrets.
@@ -120,16 +120,15 @@ def variables(role: Role, former_users: bool = True) -> dict[str, Any]:
         values["settings"] = {
             **_cluster_settings(values),
             **({"sendmail_path": f"{_SENDMAIL} -t -i"} if submission(role) else {}),
+            **({"apc.enabled": False} if _apcu_would_leak(role) else {}),
             **(patience if _uses_database(role) else {}),
             **values["settings"],
         }
     applications = _with_former_users(role) if former_users else role.applications
     values["pools"] = users.pools(values["pools"], role.variable("apache_virtual_hosts"), applications)
     values |= _sessions(role, values["sessions"])
-    if isinstance(values["pools"], list):
-        values["pools"] = apcu.apart(values["pools"], role.applications)
-        if store_of(values["sessions"]) == "database":
-            values |= database_sessions.variables(values)
+    if store_of(values["sessions"]) == "database" and isinstance(values["pools"], list):
+        values |= database_sessions.variables(values)
     extensions = derived.extensions(values["extensions"], role.applications)
     mounts_glusterfs = any(one["type"] == "glusterfs" for one in role.node.get("mounts", ()))
     return {**values, "extensions": extensions, "mounts_glusterfs": mounts_glusterfs}
@@ -151,6 +150,17 @@ def php_pools(values: Mapping[str, Any]) -> list[dict[str, Any]]:
 
 def php_settings(settings: Mapping[str, Any]) -> dict[str, str]:
     return {name: ini(value) for name, value in plain(settings).items()}
+
+
+def _apcu_would_leak(role: Role) -> bool:
+    """All pools have one APCu, which knows no users. eAccelerator's functions ask for it in spite of that.
+
+    A pool cannot close it for itself: it ignores apc.enabled there, and with other disable_functions than its
+    neighbours, PHP 8.4 calls wrong functions in the scripts that those have compiled.
+    """
+    pools = role["pools"] if isinstance(role["pools"], list) else []
+    wanted = any(isinstance(one, dict) and one.get("eaccelerator_api") for one in pools)
+    return len({one.user for one in role.applications}) > 1 and not wanted
 
 
 def _sessions(role: Role, given: Any) -> dict[str, Any]:

@@ -173,9 +173,9 @@ SESSIONS = """
   vars:
     ha_web_topology: {shares: [], nodes: {web1: {mounts: [{path: /srv/ha-web/shared, type: nfs}]}}}
   tasks:
-    - ansible.builtin.assert: {that: "php_sessions.store == lookup('lvs.ha_web.role', 'php').store == 'files'"}
+    - ansible.builtin.assert: {that: "lookup('lvs.ha_web.role', 'php').store == 'files'"}
       tags: sessions
-    - ansible.builtin.assert: {that: "php_sessions.store == lookup('lvs.ha_web.role', 'php').store == 'shared'"}
+    - ansible.builtin.assert: {that: "lookup('lvs.ha_web.role', 'php').store == 'shared'"}
       vars: {ha_web_applications: [{name: shop, source: shop.zip}]}
       tags: sessions
 """

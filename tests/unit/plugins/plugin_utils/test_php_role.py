@@ -138,19 +138,19 @@ def several(*keys):
 
 
 @pytest.mark.parametrize(
-    ("keys", "pools", "closed"),
+    ("keys", "variables", "closed"),
     [
-        ([{}], [], []),
-        ([{}, {}], [], ["app-a0", "app-a1"]),
-        ([{"extensions": "apcu"}, {}], [], ["app-a1"]),
-        ([{"extensions": "apcu"}] * 2, [], ["app-a0", "app-a1"]),
-        ([{}, {}], [{"name": "app-a0", "php_admin_value": {"apc.enabled": True}}], ["app-a1"]),
-        ([{"user": "both"}] * 2, [], []),
+        ([{}], {}, False),
+        ([{"extensions": "apcu"}, {}], {}, True),
+        ([{"user": "both"}] * 2, {}, False),
+        ([{}, {}], {"php_settings": {"apc.enabled": True}}, False),
+        ([{}, {}], {"php_pools": [{"name": "www", "eaccelerator_api": True}]}, False),
     ],
 )
-def test_apcu_is_open_to_one_user_of_applications(keys, pools, closed) -> None:
-    php = configure(role("php", ha_web_applications=several(*keys), php_pools=[{"name": "www"}, *pools]))
-    assert [one["name"] for one in php["pools"] if "apcu_fetch" in str(one["directives"])] == closed
+def test_apcu_is_off_between_strangers(keys, variables, closed) -> None:
+    php = configure(role("php", ha_web_applications=several(*keys), **variables))
+    assert php["settings"].get("apc.enabled", True) is not closed
+    assert "apc.enabled" not in php["cli_settings"]
 
 
 @pytest.mark.parametrize(

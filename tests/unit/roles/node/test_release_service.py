@@ -40,7 +40,9 @@ class Services(Servers):
         self.keys |= {"changeable": CHANGEABLE, "keep": 10, "files": {"config.php": "<?php"}, "writable": ["upgrade"]}
         self.running: dict[str, subprocess.Popen[bytes]] = {}
         self.more: dict[str, str] = {}
-        with socket.create_server((HOSTS["a"], 0)) as free:
+        # Free at all addresses: the connections of earlier tests linger at theirs.
+        with socket.socket() as free:
+            free.bind(("", 0))
             self.port = free.getsockname()[1]
 
     def start(self, host: str, key: str = "k", boots: bool = False) -> None:
