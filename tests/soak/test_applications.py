@@ -126,7 +126,7 @@ def test_a_second_one_from_git_with_sessions(desk: Desk) -> None:
     commit("1")
     shop = {
         **{"name": "shop", "source": f"file://{FOLDER}/shop", "server_names": SHOP, "public": "public"},
-        **{"shared": "public/up", "local": "var", "files": {".env": SECRET}},
+        **{"shared": "public/up", "local": "var", "files": {".env": SECRET}, "user": False},
         "once": "php public/version.php >>public/up/log; while test -e var/wait; do touch var/waits; sleep 1; done",
     }
     pools = [{"name": name, "php_admin_value": {"opcache.restrict_api": ""}} for name in ("www", "shop")]
