@@ -65,10 +65,11 @@ class UpdateServer:
     def requests(self) -> str:
         return self._cluster.run(self._cluster.client, "journalctl --quiet --output=cat --unit=updates")
 
-    def play_wordpress_org(self, application: str) -> None:
+    def play_wordpress_org(self, application: str, release: Package) -> None:
         """Have the web servers take it for api.wordpress.org, trust it, and ask it now for an application."""
         cluster, pem = self._cluster, f"{_FOLDER}.pem"
         self.start()
+        self.offer(release, automatic=True)
         certificate = cluster.run(
             cluster.client,
             f"""test -e {pem} || openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=stand-in \\

@@ -8,6 +8,8 @@ import re
 import shlex
 
 import pytest
+from lab import dashboard_packages
+from lab.dashboard_updates import UpdateServer
 from lab.faults.hosts import wait_until_whole
 from lab.measure import people, status
 from lab.measure.database import Database
@@ -15,6 +17,7 @@ from lab.measure.people import UPLOADS, Habits, People
 from lab.measure.storage import Storage
 from lab.report import wait_for
 from lab.settings import IN_NODES
+from lab.tools import applications
 from lab.visited_site import MOUNT, VisitedSite
 
 BLOG, SHOP = "blog.example.test", "shop.example.test"
@@ -126,6 +129,24 @@ def test_a_share_with_the_wrong_owner_is_a_finding_and_is_repaired(site):
     site.run()
     assert [succeeds(cluster, user, f"cat {paid}") for user in ("app-blog", "www-data")] == [True, False]
     assert ask(cluster, BLOG, "/wp-content/uploads/paid/book.pdf") == (200, "paid\n")
+
+
+def test_a_security_release_goes_live_by_itself_and_deploy_keeps_it(site, tmp_path):
+    cluster, version = site.cluster, "6.1.90"
+    release = dashboard_packages.core(applications.unpacked("wordpress", tmp_path), version)
+    read = f"grep --count \"'{version}'\" /srv/applications/blog/current/wp-includes/version.php; true"
+
+    def is_live():
+        return {cluster.run(host, read) for host in cluster.web} == {"1\n"}
+
+    with People(cluster, people.first_upload(cluster, BLOG), HABITS) as users:
+        UpdateServer(cluster, cluster.address(cluster.client)).play_wordpress_org("blog", release)
+        status.wait_until(cluster, "host1", "the offer", lambda seen: seen["wordpress"]["blog"]["pending"])
+        wait_for("the release", is_live, 600, every=5)
+    assert users.failed() == []
+    assert version in site.run("deploy")
+    assert is_live()
+    status.wait_until(cluster, "host1", "nothing pending", lambda seen: not seen["wordpress"]["blog"]["pending"])
 
 
 @pytest.mark.parametrize("page", ["greedy", "hoard"])

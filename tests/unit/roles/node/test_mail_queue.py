@@ -11,6 +11,8 @@ from ha_web.mail.queue import figures
 from ha_web.monitor.figures import Reader
 from ha_web.monitor.findings import mail_queue
 from ha_web.monitor.view import Seen
+from hypothesis import given
+from unit.support.garbage import SEEDED, damaged
 
 REFUSED = 'connect to "smtp.example.org": Connection refused'
 TYPO = "only for this recipient: host smtp.example.org[192.0.2.5] said: 450 4.1.2 Domain not found"
@@ -45,3 +47,12 @@ def test_stuck_mail_is_one_finding(queues, texts) -> None:
     nodes = SimpleNamespace(nodes=[SimpleNamespace(name=name) for name in queues])
     situation = SimpleNamespace(configuration=nodes, seen=seen.get, state={"at": 1000})
     assert [one.text for one in mail_queue.find(situation)] == texts
+
+
+@SEEDED
+@given(damaged(REFUSED.encode(), b'x"} 1\nha_web_mail_queue_messages 0\\', b"long " * 999))
+def test_any_words_of_a_relay_stay_one_short_label(said: bytes) -> None:
+    read = Reader().read(figures([mail(7, said.decode(errors="replace"))]))
+    [((reason,), arrival)] = read.by("ha_web_mail_queue_oldest_timestamp_seconds", "reason").items()
+    assert (arrival, list(read.by("ha_web_mail_queue_messages").values())) == (7, [1])
+    assert len(reason) <= 300

@@ -39,7 +39,7 @@ from ha_web.releases.heartbeats import Heartbeats
 from ha_web.releases.line import Line
 from ha_web.releases.settings import Settings
 from ha_web.status.ask import ask
-from ha_web.storage import local_reads
+from ha_web.storage import local_reads, mend
 from ha_web.tail import Tail
 from ha_web.updates import orders
 from ha_web.web import cache_lock
@@ -269,6 +269,22 @@ def test_host_gets_the_word_of_another_for_its_own_brick(bricks, tmp_path: Path,
     assert list(leases._said) == [(f"{tmp_path}/b", True)]
     leases._note(own, shares, {"/another": True}, 1)
     assert len(leases._said) == 1
+
+
+@SEEDED
+@given(damaged(b"00000000-0000-0000-0000-000000000001/2e2e61", b"00000000-0000-0000-0000-000000000001/61c3a4"))
+def test_any_folder_that_a_peer_names_is_one_name_below_a_handle(word: bytes) -> None:
+    with suppress(ValueError):
+        gfid, name = mend.name_of(word.decode(errors="replace"))
+        assert Path(os.path.normpath(mend.handle(Path("/brick"), gfid) / name)).parts[1:3] == ("brick", ".glusterfs")
+        assert (len(gfid), os.path.basename(os.path.normpath(f"/a/{name}"))) == (36, name)
+
+
+def test_any_answer_about_folders_is_their_copies_or_refused() -> None:
+    for text in nearly({"v/a": {"gfid": "01", "has_files": False}}):
+        with endless(text + b"\n", b"\n", 0.01) as port, suppress(ValueError):
+            for copy in mend.copies_on("127.0.0.1", port, "v", ["a"]).values():
+                assert (type(copy.gfid), type(copy.has_files)) == (str, bool)
 
 
 @pytest.mark.parametrize("text", ["RewriteRule a" + " " * 8000 + "," + " " * 8000, "<Files *.php>\n" * 1100], ids="ab")

@@ -35,11 +35,13 @@ from ha_web.releases.settings import load
 from ha_web.wordpress import look, origin, package, record
 from ha_web.wordpress.watch import watch
 from ha_web.wordpress.wishes import wishes
+from hypothesis import given
 from lab.dashboard_packages import Package
 from lab.dashboard_updates import lay_out
 from lab.report import wait_for
 from lab.settings import IN_NODES
 from unit.roles.node.test_release_service import Services
+from unit.support.garbage import SEEDED, damaged
 
 HOUR, DAY = 3600, 86400
 
@@ -327,6 +329,30 @@ def test_constants_of_the_owner(alone: Application, path: str, code: str, expect
     assert wishes(alone, "one") == expected
     alone.writable.append(path.removesuffix("/own.php"))
     assert wishes(alone, "one") == (False, "", ""), "PHP can write it"
+
+
+def test_any_configuration_is_read(alone: Application) -> None:
+    @SEEDED
+    @given(damaged(b"<?php /* a */ define('WP_PROXY_HOST', 'p\\'q'); // b\nconst WP_PROXY_PORT = 3128;"))
+    def feed(code: bytes) -> None:
+        Path(alone.folder("one"), "wp-config.php").write_bytes(code)
+        assert wishes(alone, "one")._replace(proxy="") == (False, "", "")
+
+    feed()
+
+
+def test_any_list_from_php_is_plain_words(site: Site) -> None:
+    application = replace(site.application("a"), list_updates=f"cat {site.folder}/said")
+
+    @SEEDED
+    @given(damaged(b"PENDING plugin a 1.2\nPENDING theme b-c 3\n"))
+    def feed(said: bytes) -> None:
+        (site.folder / "said").write_bytes(said + b"\nPENDING plugin last 1\n")
+        listed = look._others(application, record.Record())
+        assert listed["plugin last"] == "1"
+        assert all(word.isascii() and word.isprintable() for one in listed.items() for word in one)
+
+    feed()
 
 
 def test_composers_wordpress_is_known_and_left_alone(alone: Application) -> None:
