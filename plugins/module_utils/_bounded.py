@@ -120,8 +120,8 @@ def fits(value: Any, shape: Any) -> bool:
         return all(fits(key, str) and key in value and fits(value[key], one) for key, one in wanted.items())
     if isinstance(value, str):
         return shape is object or (shape is str and not _HALF.search(value))
-    if type(value) is int and isinstance(shape, range):
-        return value in shape
+    if isinstance(shape, range):
+        return fits(value, int) and value in shape
     return shape is object or value is shape is None or type(value) in ((int, float) if shape is float else (shape,))
 
 

@@ -13,13 +13,19 @@ from ..settings import REPO
 
 FACT = "/etc/ansible/facts.d/ha_web_eaccelerator.fact"
 SCRIPT = "/usr/local/share/ha-web/eaccelerator/opcache.php"
-_FASTCGI = REPO / "plugins/module_utils/_fastcgi.py"
+_SOURCES = {name: (REPO / f"plugins/module_utils/{name}.py").read_text("utf-8") for name in ("_bounded", "_fastcgi")}
+# A node of an earlier release, or without applications, does not have these modules.
 _ASK = f"""
-import json, sys
+import json, sys, types
+sys.modules["sent"] = types.ModuleType("sent")
+for name, source in {_SOURCES!r}.items():
+    module = sys.modules["sent." + name] = types.ModuleType("sent." + name)
+    module.__package__ = "sent"
+    exec(source, vars(module))
 with open("{FACT}") as fact:
     endpoint = json.load(fact)["socket"]
 parameters = {{"REQUEST_METHOD": "GET", "SCRIPT_FILENAME": "{SCRIPT}", "QUERY_STRING": "format=json"}}
-print(ask(endpoint, parameters)[1])
+print(module.ask(endpoint, parameters)[1])
 """
 
 
@@ -29,8 +35,7 @@ def snapshot(cluster: Cluster, node: str) -> dict[str, Any]:
     Raises:
         LabError: it tells nothing.
     """
-    program = _FASTCGI.read_text(encoding="utf-8") + _ASK
-    found: dict[str, Any] = json.loads("".join(cluster.stream(node, ["python3", "-c", program])))
+    found: dict[str, Any] = json.loads("".join(cluster.stream(node, ["python3", "-c", _ASK])))
     return found
 
 

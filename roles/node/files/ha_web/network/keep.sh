@@ -143,7 +143,8 @@ watch)
     {
         echo begin
         ip monitor label link address route rule netconf &
-        ! command -v nft >/dev/null || nft monitor destroy &
+        # The nft of Debian 13 does not understand `monitor destroy`.
+        for what in tables rules; do ! command -v nft >/dev/null || nft monitor "$what" & done
         wait
     } | while read -rt 1 line || (($? > 128)); do
         tick

@@ -125,7 +125,7 @@ class Volume:
         # Since when the disk has room. It may have been full before this process started.
         self._room_since: float | None = time.monotonic()
         self._waiting: set[str] = set()
-        self._searching, self._joining = threading.Thread(), threading.Thread()
+        self._searching = self._joining = threading.Thread(target=None)
 
     def look(self, address: str) -> dict[str, Any]:
         info = pairs(self._folder / "info")

@@ -114,7 +114,7 @@ def answer(pool: Pool, connection: socket.socket, asker: str) -> None:
             found: dict[str, object] = {}
             for word in dict.fromkeys(line.split()):
                 with suppress(OSError):
-                    volume, _, folder = word.partition("/")
+                    volume, _slash, folder = word.partition("/")
                     own = pool.brick(volume, pool.address)[0]
                     if folder:
                         found[word] = copy_of(Path(own), folder)._asdict()

@@ -26,5 +26,5 @@ def find(situation: Situation) -> Iterator[Finding]:
     for (name, code), told in sorted(found.items()):
         looking = {node for node, its in figures.items() if (name,) in its.by("ha_web_wordpress_info", "application")}
         if code == "wordpress_outdated" or (code == "wordpress_unknown" and looking <= told.keys()):
-            text = f"{name}: {next(iter(told.values()))}"
+            text = f"{name}: {told[min(told)]}"
             yield Finding("warning", code, text, _REMEDIES[code], list(told), [{"site": name}])
