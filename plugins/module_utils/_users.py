@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from typing import NamedTuple
 
 WEB_USER = "www-data"
@@ -20,6 +20,14 @@ class User(NamedTuple):
     uid: int
     gid: int
     groups: Sequence[int] = ()
+
+
+def status_of(share: str, follow_symlinks: bool = True) -> os.stat_result:
+    """With some of its questions a recent NFS client asks for a delegation, and a squashed root is refused that."""
+    for _attempt in range(9):
+        with suppress(PermissionError):
+            return os.stat(share, follow_symlinks=follow_symlinks)
+    return os.stat(share, follow_symlinks=follow_symlinks)
 
 
 def owner_of(found: os.stat_result, *groups: int) -> User:

@@ -15,7 +15,7 @@ from pathlib import Path, PurePosixPath
 from .._owners import Owner, give
 from .._shares.mirror import OF_THE_SERVER
 from .._trees import below
-from .._users import acting_as, owner_of
+from .._users import acting_as, owner_of, status_of
 from .model import ReleaseError
 
 _FOLDER = os.O_RDONLY | os.O_DIRECTORY | os.O_NOFOLLOW
@@ -68,7 +68,7 @@ def hand_over(top: str, path: str, owner: Owner) -> None:
 def has_files(folder: str, root: str = "") -> bool:
     """Tell whether anything but empty folders is in it, as the owner of ``root`` sees it. May raise OSError."""
     try:
-        with acting_as(owner_of(os.lstat(root or folder))):
+        with acting_as(owner_of(status_of(root or folder, follow_symlinks=False))):
             return any(not one.is_dir(follow_symlinks=False) for one in _below(folder))
     except FileNotFoundError:
         return False

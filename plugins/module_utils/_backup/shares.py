@@ -7,7 +7,7 @@ from __future__ import annotations
 import os
 import stat
 
-from .._users import HTTPD_GID, User, owner_of
+from .._users import HTTPD_GID, User, owner_of, status_of
 from .model import BackupError
 
 
@@ -38,5 +38,5 @@ class Owners:
 
 def user_of(mount: str) -> User | None:
     """Return its owner where the server squashes root."""
-    owner = owner_of(os.stat(mount))
+    owner = owner_of(status_of(mount))
     return None if not owner.uid or os.access(mount, os.R_OK | os.W_OK) else owner

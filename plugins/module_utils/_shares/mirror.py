@@ -22,7 +22,7 @@ from functools import partial
 from itertools import takewhile
 from typing import NamedTuple, TypeVar
 
-from .._users import acting_as, owner_of
+from .._users import acting_as, owner_of, status_of
 from .mounts import ShareError
 
 _T = TypeVar("_T")
@@ -102,7 +102,7 @@ class Folder:
 
 
 def top(path: str) -> Folder:
-    with acting_as(owner_of(os.stat(path))):
+    with acting_as(owner_of(status_of(path))):
         return Folder(os.open(path, os.O_DIRECTORY))
 
 

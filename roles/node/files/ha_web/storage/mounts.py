@@ -10,6 +10,7 @@ import socket
 import subprocess
 import threading
 from collections.abc import Callable
+from contextlib import suppress
 from queue import Empty, SimpleQueue
 
 from .decisions import SILENT, THERE, Share
@@ -30,7 +31,10 @@ def mount_id(share: Share) -> bytes:
 
 def reach(share: Share) -> int:
     """Ask its server, whatever is cached, and return its owner. This alone may wait for ever. Raises OSError."""
-    owner = os.stat(share.path).st_uid if share.replicated or share.uid else 0
+    owner = 0
+    # A refusal is an answer.
+    with suppress(PermissionError):
+        owner = os.stat(share.path).st_uid if share.replicated or share.uid else 0
     if share.replicated:
         # One brick would tell the file system's size; to enter a folder takes a quorum.
         os.chdir(share.path)
