@@ -4,13 +4,14 @@
 
 from __future__ import annotations
 
+import os
 import threading
 from errno import EIO, ENOENT, ENOTCONN, ESTALE
 
 import pytest
 from ha_web.storage import decisions
 from ha_web.storage.decisions import SILENT, THERE, UNMOUNTED, Policy, Share, State
-from ha_web.storage.mounts import Probe
+from ha_web.storage.mounts import Probe, reach
 from ha_web.storage.watch import mark
 
 NFS = Share("files", "/srv/files", "srv-files.mount", ("192.0.2.31",), 2049, False, False, "/run/away")
@@ -25,6 +26,17 @@ def after(*answers, state=None):
     for second, answer in enumerate(answers):
         state = decisions.answered(state, answer, second)
     return state
+
+
+def test_share_that_refuses_to_name_its_owner_is_there(tmp_path, monkeypatch):
+    """The soak kinds has the NFS server that does so."""
+
+    def refused(_path):
+        raise PermissionError
+
+    with monkeypatch.context() as patch:
+        patch.setattr(os, "stat", refused)
+        assert reach(NFS._replace(path=str(tmp_path), uid=61000)) == 0
 
 
 def test_wait_for_a_lost_brick_does_not_empty_the_pool():
