@@ -9,6 +9,7 @@ import shlex
 
 import pytest
 from lab import dashboard_packages
+from lab.dashboard import CLIENT_ADDRESS
 from lab.dashboard_updates import UpdateServer
 from lab.faults.hosts import wait_until_whole
 from lab.measure import people, status
@@ -140,7 +141,7 @@ def test_a_security_release_goes_live_by_itself_and_deploy_keeps_it(site, tmp_pa
         return {cluster.run(host, read) for host in cluster.web} == {"1\n"}
 
     with People(cluster, people.first_upload(cluster, BLOG), HABITS) as users:
-        UpdateServer(cluster, cluster.address(cluster.client)).play_wordpress_org("blog", release)
+        UpdateServer(cluster, CLIENT_ADDRESS).play_wordpress_org("blog", release)
         status.wait_until(cluster, "host1", "the offer", lambda seen: seen["wordpress"]["blog"]["pending"])
         wait_for("the release", is_live, 600, every=5)
     assert users.failed() == []
