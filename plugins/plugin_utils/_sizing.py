@@ -52,7 +52,7 @@ def php_mib(memory_mib: int, node: Mapping[str, Any]) -> int:
 
 def image_mib(php: int) -> int:
     """Return how much of it one process may give to ImageMagick, which keeps larger pictures on the disk."""
-    return max(1, min(php // 4 // _STEP, 8)) * _STEP
+    return max(1, min(php // 3 // _STEP, 8)) * _STEP
 
 
 def workers_of_pool(cores: int, pools: int, node: Mapping[str, Any], topology: Mapping[str, Any]) -> int:
