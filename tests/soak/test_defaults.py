@@ -16,7 +16,7 @@ from lab.measure import people, status
 from lab.measure.database import Database
 from lab.measure.people import UPLOADS, Habits, People
 from lab.measure.storage import Storage
-from lab.report import wait_for
+from lab.report import LabError, wait_for
 from lab.settings import IN_NODES
 from lab.tools import applications
 from lab.visited_site import MOUNT, VisitedSite
@@ -161,13 +161,20 @@ def test_a_request_that_runs_out_of_memory_fails_alone(site, page):
 
 
 @pytest.mark.parametrize("host", ["host1", "host2"], ids=["debian_12", "debian_13"])
-def test_a_photo_of_48_megapixels_gets_its_thumbnail(site, host):
-    cluster = site.cluster
+def test_a_photo_of_48_megapixels_works_or_fails_alone_and_leaves_nothing(site, host):
+    """In the embedded engine it can take longer than a request may."""
+    cluster, left = site.cluster, "find /var/lib/php/ha-web-tmp -name 'magick-*'"
     cluster.run(cluster.client, PHOTO)
     before = cluster.run(host, f"{KILLED.format('php*-fpm')} | grep 'oom_kill '")
-    print(cluster.python(cluster.client, people.PROGRAM, "photo", cluster.address(host), "/root/photo.jpg"))
+    try:
+        print(cluster.python(cluster.client, people.PROGRAM, "photo", cluster.address(host), "/root/photo.jpg"))
+    except LabError:
+        assert "execution timed out" in cluster.run(host, "grep wp/v2/media /var/log/php*-fpm.log")
     assert cluster.run(host, f"{KILLED.format('php*-fpm')} | grep 'oom_kill '") == before
+    assert [ask(cluster, name, "/", host)[0] for name in (BLOG, SHOP)] == [200, 200]
     status.wait_until(cluster, "host1", "no fault", lambda seen: not seen["faults"])
+    cluster.run(host, f"{left} -exec touch --date=-6min {{}} +; systemctl start ha-web-php-pictures")
+    assert cluster.run(host, f"systemctl is-active ha-web-php-pictures.timer; {left}") == "active\n"
 
 
 @pytest.mark.parametrize("unit", ["php*-fpm", "apache2", "nginx"])

@@ -82,11 +82,16 @@ __php_steps:
     # ImageMagick takes memory beside memory_limit. Of its policies it reads this one before Debian's in /etc.
     - file: {path: "{item}", state: directory}
       each: &imagemagick [/usr/share/ImageMagick-6, /usr/share/ImageMagick-7]
-      when: "{{ __php_config.image_mib > 0 }}"
+      when: &has_imagemagick "{{ __php_config.image_mib > 0 }}"
     - template: {src: policy.xml.j2, dest: "{item}/policy.xml"}
       each: *imagemagick
-      present: "{{ __php_config.image_mib > 0 }}"
+      present: *has_imagemagick
       read_by: "{{ __php_service_name }}"
+    - template: {src: "pictures.{item}.j2", dest: "/etc/systemd/system/ha-web-php-pictures.{item}"}
+      each: [timer, service]
+      present: *has_imagemagick
+    - systemd_service: {name: ha-web-php-pictures.timer, state: started, enabled: true}
+      present: *has_imagemagick
     # A reload starts the program anew, so it also loads new extensions.
     - systemd_service: {name: "{{ __php_service_name }}", state: started, enabled: true}
       watch: "{{ __php_directory }}"
