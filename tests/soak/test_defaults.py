@@ -169,7 +169,7 @@ def test_a_photo_of_48_megapixels_works_or_fails_alone_and_leaves_nothing(site, 
     try:
         print(cluster.python(cluster.client, people.PROGRAM, "photo", cluster.address(host), "/root/photo.jpg"))
     except LabError:
-        assert "execution timed out" in cluster.run(host, "grep wp/v2/media /var/log/php*-fpm.log")
+        wait_for("its end", lambda: cluster.run(host, "grep 'v2/media.*timed out' /var/log/php*-fpm.log; true"), 60)
     assert cluster.run(host, f"{KILLED.format('php*-fpm')} | grep 'oom_kill '") == before
     assert [ask(cluster, name, "/", host)[0] for name in (BLOG, SHOP)] == [200, 200]
     status.wait_until(cluster, "host1", "no fault", lambda seen: not seen["faults"])
