@@ -62,7 +62,7 @@ def metrics(records: Mapping[str, Record], now: float) -> str:
             "WP_HTTP_BLOCK_EXTERNAL is set" if one.is_offline else "wordpress.org does not answer" * bool(one.silence)
         )
         live.append(({**about, "version": one.version, "unknown": unknown}, 1))
-        items = [*((ITEM, version) for version in dict.fromkeys((one.minor, one.newest)) if version), *one.others.items()]
+        items = {(ITEM, version) for version in (one.minor, one.newest) if version} | one.others.items()
         pending += [({**about, "item": item, "version": version}, 1) for item, version in sorted(items)]
         findings += [({**about, "code": code, "text": text}, 1) for code, text in _findings(one, now)]
     return (
