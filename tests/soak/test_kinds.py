@@ -377,7 +377,7 @@ def test_stale_pages_without_database_and_no_green_run(site: EditedSite) -> None
 
 
 def test_stale_pages_without_the_pool_of_php(site: EditedSite) -> None:
-    one, socket = stranger(site, "wordpress"), "/run/php/ha-web-www.sock"
+    one, socket = stranger(site, "wordpress"), "/run/php/ha-web-app-wordpress.sock"
     assert one.statuses() == {200}
     for node in site.cluster.web:
         site.cluster.run(node, f"mv {socket} {socket}.away")
