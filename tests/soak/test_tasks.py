@@ -372,8 +372,9 @@ def test_without_a_database_one_server_runs_them(site: EditedSite, monitor: Moni
 
 
 def traces(site: EditedSite) -> str:
+    """The units' limit of memory is PHP's, and stays with it."""
     names = "-name 'ha?web?scheduler*' -o -name 'ha-web-task*' -o -name 'ha-web-worker*'"
-    find = f"find /etc /usr/lib /var/lib /run -path /var/lib/mysql -prune -o '(' {names} ')' -print"
+    find = f"find /etc /usr/lib /var/lib /run -path /var/lib/mysql -prune -o '(' {names} ')' ! -name '*.d' -print"
     return "".join(
         site.cluster.run(host, f"{find}; pgrep --full 'bin/ha-we[b] (scheduler|task|worker)'; true")
         for host in site.cluster.web

@@ -26,9 +26,10 @@ RELEASE = "readlink /srv/applications/blog/current"
 # Files at a lower rate, for pages with a session leave little of the engine's one processor, which also runs the
 # playbook, in eight nodes at once.
 MIX = Mix(rate=30 if SOAK else 15, kept=3, kept_path="/", interval=1, downloads=12)
+# It keeps PHP, and with that the limits of PHP's memory and of its files.
 LEFT = (
     "ls -d /etc/systemd/system/ha-web-* /etc/systemd/system/*/ha-web-* /etc/sysctl.d/*ha-web* /usr/lib/ha-web"
-    " /etc/ha-web-firewall.nft 2>/dev/null;"
+    " /etc/ha-web-firewall.nft 2>/dev/null | grep -Ev 'php-pictures|ha-web-memory.conf|@.service.d$';"
     " findmnt --noheadings --types nfs4; nft list tables | grep ha_web; ip -oneline address show to {vip};"
     " grep --with-filename --invert-match '^0$'"
     " /proc/sys/net/ipv4/conf/*/arp_ignore /proc/sys/net/ipv4/conf/*/arp_announce;"
