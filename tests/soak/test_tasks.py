@@ -192,7 +192,7 @@ def test_monitor_shows_output_failures_and_workers(site: EditedSite, monitor: Mo
     asked = f"curl --silent {cluster.address('host2')}:9100/metrics {cluster.address('host2')}:9145/output"
     assert "Zwölf" in cluster.run("host2", asked)
     assert cluster.run(cluster.client, f"{asked} --max-time 3; true") == ""
-    assert as_php(site, "probe", f"{asked}; true") == ""
+    assert as_php(site, "probe", f"{asked} || true") == ""
     as_php(site, "probe", "rm data/broken; touch data/fixed")
     cluster.run("host3", "systemctl start ha-web-task@probe:talk")
     monitor.wait_until("no such finding", lambda seen: not {"task_failed", "worker_down"} & codes(seen), 120)
