@@ -71,6 +71,14 @@
     msg: "{{ __copy_inherited.words | join('\n') | lvs.ha_web.readable }}"
   when: __copy_inherited.words | default([]) is truthy
 
+- name: Plan the releases with those secrets
+  ansible.builtin.include_role:
+    name: lvs.ha_web.application
+    tasks_from: preflight
+  when:
+    - __application_plans is defined
+    - __copy_hosts | map('extract', hostvars, '__copy_inherited') | select('changed') | length > 0
+
 - name: Queue the hosts of a successor
   ansible.builtin.group_by:
     key: ha_web_succeeding
