@@ -151,9 +151,16 @@ def test_what_no_lane_came_to_is_no_success(capfd: pytest.CaptureFixture[str]) -
     assert [line.split()[:3] for line in said[-2:]] == [["one", "ok", "0"], ["two", "not", "run"]]
 
 
+def has_ended(stat: Path) -> bool:
+    try:
+        return ") Z " in stat.read_text()
+    except (FileNotFoundError, ProcessLookupError):
+        return True
+
+
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM])
 def test_interrupted_nothing_is_left(tmp_path: Path, number: int) -> None:
-    script = f"sleep 300 & echo $! > {tmp_path}/$0; wait; wait"
+    script = f"sleep 300 & echo $! > {tmp_path}/$0.new; mv {tmp_path}/$0.new {tmp_path}/$0; wait; wait"
     jobs = [Job(name, ["sh", "-c", script, name]) for name in ("one", "two")]
 
     def interrupt() -> None:
@@ -164,6 +171,5 @@ def test_interrupted_nothing_is_left(tmp_path: Path, number: int) -> None:
     with pytest.raises(KeyboardInterrupt), lanes.one_interrupt():
         lanes.work([lane(jobs[0], shell("later", f"touch {tmp_path}/later")), lane(jobs[1])])
     assert not (tmp_path / "later").exists()
-    for job in jobs:
-        sleeper = Path("/proc", (tmp_path / job.name).read_text().strip(), "stat")
-        wait_for("the end", lambda sleeper=sleeper: not sleeper.exists() or ") Z " in sleeper.read_text(), 10)  # type: ignore[misc]
+    sleepers = [Path("/proc", (tmp_path / job.name).read_text().strip(), "stat") for job in jobs]
+    wait_for("the end", lambda: all(map(has_ended, sleepers)), 10)

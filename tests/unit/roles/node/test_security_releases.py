@@ -196,7 +196,8 @@ def test_the_service_does_it_by_itself(site: Site) -> None:
     record.write(f"{site.folder}/b.wordpress", {"shop": record.Record(since=time.time() - HOUR)})
     site.start("b")
     wait_for("the release", lambda: site.versions() == {"6.8.3"}, 120)
-    wait_for("its metrics", lambda: 'version="6.8.3",unknown=""' in Path(f"{site.folder}/b.textfile").read_text(), 60)
+    metrics = site.folder / "b.textfile"
+    wait_for("its metrics", lambda: metrics.exists() and 'version="6.8.3",unknown=""' in metrics.read_text(), 60)
 
 
 def test_passing_refusals_are_tried_again_and_a_lasting_one_is_a_finding(site: Site) -> None:
