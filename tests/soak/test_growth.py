@@ -83,7 +83,9 @@ def test_one_host_serves_and_says_that_it_has_no_stand_in(site):
     site.filled = cluster.python(cluster.client, people.PROGRAM, "fill", people.address(cluster), 2)
     site.upload = json.loads(site.filled)["uploads"][0]
     fill = 'for n in $(seq 20); do mkdir -p "März $n"; head -c 500k /dev/urandom | split -b 20k - "März $n/"; done'
-    cluster.run("host1", f"cd /srv/applications/blog/current/wp-content/uploads && {fill}")
+    cluster.run(
+        "host1", f"cd /srv/applications/blog/current/wp-content/uploads && runuser --user app-blog -- sh -ec '{fill}'"
+    )
     status.wait_until(cluster, "host1", "no fault", lambda seen: not seen["faults"])
 
 
