@@ -151,7 +151,7 @@ def further_clients(site):
 @pytest.mark.usefixtures("further_clients")
 def test_sessions_in_the_database_backups_and_workers_go_on(site):
     def passwords():
-        files = "/etc/ha-web-php-sessions/pool-app-blog.php /etc/ha-web-backup/settings.json"
+        files = "/etc/ha-web-php-sessions/pool-app-blog.json /etc/ha-web-backup/settings.json"
         return set(re.findall(r'"([0-9a-f]{32})"', cluster.run("host2", f"cat {files}")))
 
     def worker():

@@ -278,7 +278,7 @@ def test_sessions_in_the_database_outlast_a_run_and_a_switchover(site, cluster):
     for service in site.variables["ha_web_virtual_services"]:
         del service["check"]["interval"], service["check"]["timeout"]
     said = site.run("site", "--diff")
-    secrets = re.findall("[0-9a-f]{32}", cluster.run("host1", "cat /etc/ha-web-php-sessions/pool-app-blog.php"))
+    secrets = re.findall("[0-9a-f]{32}", cluster.run("host1", "cat /etc/ha-web-php-sessions/pool-app-blog.json"))
     assert [one in said for one in secrets] == [False, False]
     assert [int(cluster.run(cluster.client, count)) - first for _one in "abc"] == [1, 2, 3]
     assert Database(cluster).sql("host1", "SELECT COUNT(*) > 0 FROM ha_web_sessions.sessions") == [["1"]]

@@ -72,6 +72,7 @@ def scripts(
             "key_name": key_name,
             "former_files": f"{values['sessions']['path']}/{pool.name}",
             "path": _script(pool.name),
+            "settings": f"{DATABASE_SESSIONS}/pool-{pool.name}.json",
             "user": pool.user,
             "group": pool.group,
             "vip": role.topology.get("database", {}).get("vip", ""),

@@ -7,6 +7,4 @@
 - name: Give the pools the new password and keys of their sessions
   lvs.ha_web.ensure:
     steps: "{{ __php_steps.run | selectattr('template.src', 'defined')
-      | selectattr('template.src', 'eq', 'database-sessions.php.j2') }}"
-  # Requests wait during a reload.
-  throttle: 1
+      | selectattr('template.src', 'eq', 'database-sessions.json.j2') }}"

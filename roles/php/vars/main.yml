@@ -39,9 +39,11 @@ __php_steps:
       each: [DatabaseSessions.php, prepended.php]
       when: "{{ __php_config.store == 'database' }}"
       read_by: "{{ __php_service_name }}"
-    - template: {src: database-sessions.php.j2, dest: "{item[path]}", group: "{item[group]}", mode: "0640"}
+    - template: {src: database-sessions.json.j2, dest: "{item[settings]}", group: "{item[group]}", mode: "0640"}
       each: "{{ __php_config.session_scripts }}"
       secret: true
+    - template: {src: database-sessions.php.j2, dest: "{item[path]}"}
+      each: "{{ __php_config.session_scripts }}"
       read_by: "{{ __php_service_name }}"
     - template: {src: msmtprc.j2, dest: /etc/ha-web-sendmail.conf}
       present: &mails "{{ __php_config.mail is truthy }}"
