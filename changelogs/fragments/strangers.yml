@@ -36,3 +36,4 @@ bugfixes:
   - What a WordPress plugin kept in ``$_SESSION`` was lost when another host answered.
   - An ``auto_prepend_file`` in a ``.user.ini`` turned sessions in the database off.
   - A change of an application's user logged visitors out whose sessions were in the database.
+  - With sessions in the database, ``renew_secrets`` reloaded PHP-FPM on all servers at once, and requests could fail.
