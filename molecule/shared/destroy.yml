@@ -16,10 +16,10 @@
         cmd: xargs --max-args=1 docker rm --force --volumes
         stdin: "{{ lab_nodes | join(' ') }}"
       changed_when: removed.stdout | length > 0
-      # Docker has ten seconds of patience, and the end of a node that has NFS mounted may take longer.
+      # Docker has ten seconds of patience, and the end of a node that mounts or serves NFS may take minutes.
       register: removed
       until: removed is succeeded
-      retries: 5
+      retries: 25
       delay: 3
 
     - name: Remove the networks
