@@ -188,3 +188,10 @@ def test_refusal_is_a_warning_without_the_password(pool):
     assert "Access denied" in said
     assert said.endswith("failed")
     assert "a-wrong-one" not in said
+
+
+def test_settings_that_cannot_be_read_are_named(pool):
+    pool.settings = {}
+    said = pool.request("any")
+    assert f"cannot read the pool's JSON file in {pool.handler}" in said
+    assert said.endswith("failed")

@@ -31,6 +31,7 @@ HOARD = "<?php ini_set('memory_limit', '-1'); for (;;) { $all[] = str_repeat('x'
 CACHE = "<?php echo apcu_store('secret', 1) ? 'open' : 'closed';"
 PHOTO = """php -d memory_limit=1G -r '$photo = imagecreatetruecolor(8000, 6000);
     imagefilledellipse($photo, 4000, 3000, 5000, 4000, 0x3366cc); imagejpeg($photo, "/root/photo.jpg");'"""
+SESSIONS = "/etc/ha-web-php-sessions"
 KILLED = "cat /sys/fs/cgroup/system.slice/{}.service/memory.events"
 
 
@@ -150,6 +151,28 @@ def test_a_security_release_goes_live_by_itself_and_deploy_keeps_it(site, tmp_pa
     status.wait_until(cluster, "host1", "nothing pending", lambda seen: not seen["wordpress"]["blog"]["pending"])
 
 
+def test_new_secrets_end_all_sessions_without_a_reload_of_php(site):
+    def reloads():
+        return [cluster.run(host, "grep --count Reloading /var/log/php*-fpm.log") for host in cluster.web]
+
+    cluster = site.cluster
+    session, before = new_session(cluster, SHOP), reloads()
+    site.run("renew_secrets", grace=10)
+    assert [count(cluster, SHOP, session, host) for host in cluster.web] == ["1", "1", "1"]
+    assert reloads() == before
+
+
+def test_a_pool_that_cannot_read_the_secrets_of_its_sessions_serves_and_says_so(site):
+    cluster, file = site.cluster, f"{SESSIONS}/pool-app-shop.json"
+    session = new_session(cluster, SHOP)
+    cluster.run("host1", f"chgrp root {file}")
+    assert ask(cluster, SHOP, "/", "host1") == (200, "shop")
+    assert count(cluster, SHOP, session, "host1") != "2"
+    assert cluster.run("host1", "grep -rl 'cannot read the pool.s JSON file' /var/log/apache2 /var/log/nginx; true")
+    site.run("site", "--tags=php")
+    assert count(cluster, SHOP, session, "host1") == "2"
+
+
 @pytest.mark.parametrize("page", ["greedy", "hoard"])
 def test_a_request_that_runs_out_of_memory_fails_alone(site, page):
     cluster = site.cluster
@@ -204,3 +227,11 @@ def test_logs_are_held_to_their_size(site):
     sizes = f"stat --format=%s {logs}"
     wait_for("the cut", lambda: max(map(int, site.cluster.run("host2", sizes).split())) <= 2**28, 120, every=2)
     site.cluster.run("host2", f"rm {logs}")
+
+
+def test_the_secrets_of_sessions_go_with_their_pool(site):
+    del site.variables["ha_web_applications"][1]
+    site.run()
+    for host in site.cluster.web:
+        files = site.cluster.run(host, f"cd {SESSIONS}; ls pool-*").split()
+        assert files == [f"pool-{pool}.{kind}" for pool in ("app-blog", "www") for kind in ("json", "php")]

@@ -60,7 +60,7 @@ def problems(values: Mapping[str, Any], pools: Sequence[Pool]) -> Iterator[Probl
 def scripts(
     role: Role, values: Mapping[str, Any], pools: Sequence[Pool], applications: Sequence[Application]
 ) -> Iterator[dict[str, Any]]:
-    """Yield what the script of each pool holds. All pools have one login, and a key each."""
+    """Yield what the script and the JSON file of each pool hold. All pools have one login, and a key each."""
     secrets = role.variable("__mariadb_secrets", {})
     hosts = role.variable("apache_virtual_hosts")
     origins = {one.user: usual_pool(one, hosts) for one in reversed(applications) if one.uid}

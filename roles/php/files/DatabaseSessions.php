@@ -63,7 +63,11 @@ final class DatabaseSessions implements \SessionHandlerInterface, \SessionUpdate
     public function open($path, $name): bool
     {
         $this->folder = $path;
-        return true;
+        if (!$this->settings) {
+            $cause = "this user cannot read the pool's JSON file in " . __DIR__;
+            trigger_error("Sessions in the database: $cause. Run lvs.ha_web.site", E_USER_WARNING);
+        }
+        return (bool) $this->settings;
     }
 
     public function close(): bool

@@ -42,8 +42,10 @@ __php_steps:
     - template: {src: database-sessions.json.j2, dest: "{item[settings]}", group: "{item[group]}", mode: "0640"}
       each: "{{ __php_config.session_scripts }}"
       secret: true
+    # The file that it replaces can have the secrets: that of 0.6.0 does.
     - template: {src: database-sessions.php.j2, dest: "{item[path]}"}
       each: "{{ __php_config.session_scripts }}"
+      secret: true
       read_by: "{{ __php_service_name }}"
     - template: {src: msmtprc.j2, dest: /etc/ha-web-sendmail.conf}
       present: &mails "{{ __php_config.mail is truthy }}"

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""What released filters and modules document, unless they are internal, is still there."""
+"""What released filters and modules document, unless they are internal, is still there; what was secret stays so."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ import re
 import tarfile
 from collections.abc import Iterator
 from functools import cache
+from itertools import chain
 from pathlib import Path, PurePosixPath
 from typing import Any
 
@@ -92,3 +93,27 @@ def test_apache_configuration_returns_what_was_documented(archive: Path) -> None
     words = {key.rpartition(".")[2] for key in documented if key.startswith("result._value.")}
     assert "php_socket" in words
     assert words <= {*result, *result["virtual_hosts"][0]}
+
+
+def hidden_files(variables: bytes) -> dict[str, bool]:
+    """By the path that a role's step writes, whether its diff is hidden."""
+    listed = next((one for name, one in yaml.safe_load(variables).items() if name.endswith("_steps")), [])
+    steps = chain.from_iterable(listed.values()) if isinstance(listed, dict) else listed
+    return {
+        step[kind]["dest"]: bool(step.get("secret")) or step.get("diff", True) is not True
+        for step in steps
+        for kind in ("template", "copy")
+        if kind in step and "dest" in step[kind]
+    }
+
+
+def test_an_upgrade_shows_no_file_that_the_last_release_hid() -> None:
+    hid, shown = set(), set()
+    with tarfile.open(ARCHIVES[-1]) as tar:
+        for one in tar:
+            if re.fullmatch(r"roles/\w+/vars/main.yml", one.name):
+                then, now = hidden_files(tar.extractfile(one).read()), hidden_files((REPO / one.name).read_bytes())
+                hid |= {(one.name, path) for path, hidden in then.items() if hidden}
+                shown |= {(one.name, path) for path, hidden in now.items() if not hidden}
+    assert len(hid) > 10
+    assert not hid & shown
