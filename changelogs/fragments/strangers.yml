@@ -37,3 +37,5 @@ bugfixes:
   - An ``auto_prepend_file`` in a ``.user.ini`` turned sessions in the database off.
   - A change of an application's user logged visitors out whose sessions were in the database.
   - With sessions in the database, ``renew_secrets`` reloaded PHP-FPM on all servers at once, and requests could fail.
+  - >-
+    With a user of its own, an application's ``files`` gave 403 where only a link or an alias leads to them.

@@ -8,7 +8,6 @@ import grp
 import json
 import os
 import pwd
-import re
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import asdict
@@ -20,8 +19,9 @@ from .._owners import Owner
 from .._shares.mounts import is_mounted
 from .._users import HTTPD_GID, HTTPD_GROUP, WEB_USER, User, acting_as
 from . import account, changes, writable
-from .disk import links_below, run
+from .disk import run
 from .model import MARK, SHARED_FILES, Application, Move, ReleaseError, is_below
+from .served import served
 
 
 class Folders:
@@ -147,32 +147,17 @@ class Folders:
         paths = self._on_this_server(release)
         if not paths:
             return {}
-        user, served = self.user(), {}
+        user, read = self.user(), {}
         if self._application.user != WEB_USER:
             # Until site has run with this release, Apache has only the group www-data.
             gid = HTTPD_GID if exists("groups", HTTPD_GROUP) else grp.getgrnam(WEB_USER).gr_gid
-            served = dict.fromkeys(self._served(list(paths)), Owner(user.uid, gid, 0o2750))
-        return {path: served.get(path, Owner(user.uid, user.gid, 0o750)) for path in paths}
+            read = dict.fromkeys(served(self._application, paths, self._sources()), Owner(user.uid, gid, 0o2750))
+        return {path: read.get(path, Owner(user.uid, user.gid, 0o750)) for path in paths}
 
-    def _served(self, paths: Sequence[str]) -> list[str]:
-        """By their own place, an alias, or a link: a declared one, or one of any release."""
-        application = self._application
-        targets = [target for link, target in application.symlinks.items() if application.is_public(link)]
-        places = [os.path.normpath(alias) for alias in application.aliases]
-        # The dashboard adds no links to a source.
-        marks = sorted(Path(application.home).glob(f"releases/*/{MARK}"))
-        for mark in {changes.read(str(one.parent)).source: one for one in marks}.values():
-            with suppress(FileNotFoundError, NotADirectoryError):
-                for link in links_below(str(mark.parent / application.public)):
-                    if os.path.relpath(link, mark.parent) not in application.paths:
-                        places.append(os.path.normpath(os.path.join(os.path.dirname(link), os.readlink(link))))
-        inside = re.compile(rf"{re.escape(application.home)}/(?:current|local|releases/[^/]+)/(.+)")
-        targets += [found[1] for found in map(inside.fullmatch, places) if found]
-        return [
-            path
-            for path in paths
-            if application.is_public(path) or any(is_below(one, path) or is_below(path, one) for one in targets)
-        ]
+    def _sources(self) -> list[Path]:
+        """One release of each source: the dashboard adds no links to it."""
+        releases = [mark.parent for mark in sorted(Path(self._application.home).glob(f"releases/*/{MARK}"))]
+        return list({changes.read(str(one)).source: one for one in releases}.values())
 
     def _refuse_new_user(self, move: Move) -> None:
         """The new user copies the files, and could not read them. A rename changes a user that is named after it."""

@@ -15,12 +15,14 @@ import re
 import stat
 from collections.abc import Callable, Iterator
 from contextlib import suppress
+from functools import cached_property
 from pathlib import Path
 from typing import Any
 
 from .._atomic_write import replace
 from .disk import exchange, links_below, not_shipped, remove, run
 from .model import Application, ReleaseError, is_below
+from .served import served
 
 # Fills what a link will lead to from what the link replaces, if anything: Seed(shipped, declared path).
 Seed = Callable[[Path, str], None]
@@ -164,9 +166,13 @@ class Overlay:
         ]
 
     def _mode(self, path: str) -> int:
+        return _SERVED_MODE if self._application.uid and path in self._served else _FILE_MODE
+
+    @cached_property
+    def _served(self) -> list[str]:
         """nginx and Apache are not in the group of an application's own user, and must read a robots.txt."""
-        served = self._application.uid and self._application.is_public(path) and not _NEVER_SERVED.search(path)
-        return _SERVED_MODE if served else _FILE_MODE
+        files = [path for path in self._application.files if not _NEVER_SERVED.search(path)]
+        return served(self._application, files, [self._folder], self._record["paths"])
 
     def _group(self) -> int:
         with suppress(KeyError):
