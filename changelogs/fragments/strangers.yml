@@ -39,3 +39,4 @@ bugfixes:
   - With sessions in the database, ``renew_secrets`` reloaded PHP-FPM on all servers at once, and requests could fail.
   - >-
     With a user of its own, an application's ``files`` gave 403 where only a link or an alias leads to them.
+  - The password of sessions in the database stayed on the servers for a pool that was renamed or removed.

@@ -32,13 +32,13 @@
       tags: [application, keepalived]
       when: ha_web_topology.applications | length > 0 or 'applications' in ha_web_traces.stdout_lines
 
-    - name: Close the sockets of PHP-FPM
+    - name: Close the sockets of PHP-FPM, and remove the secrets of former pools
       ansible.builtin.include_role:
         name: lvs.ha_web.php
         tasks_from: close
         apply: {tags: [php]}
       tags: [php]
-      when: __php_config.own_users | default([]) | length > 0
+      when: __php_config.own_users | default([]) is truthy or __php_config.store | default('') == 'database'
 
     - name: Unmount shares that are no longer declared
       ansible.builtin.include_role:

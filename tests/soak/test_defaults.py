@@ -227,11 +227,3 @@ def test_logs_are_held_to_their_size(site):
     sizes = f"stat --format=%s {logs}"
     wait_for("the cut", lambda: max(map(int, site.cluster.run("host2", sizes).split())) <= 2**28, 120, every=2)
     site.cluster.run("host2", f"rm {logs}")
-
-
-def test_the_secrets_of_sessions_go_with_their_pool(site):
-    del site.variables["ha_web_applications"][1]
-    site.run()
-    for host in site.cluster.web:
-        files = site.cluster.run(host, f"cd {SESSIONS}; ls pool-*").split()
-        assert files == [f"pool-{pool}.{kind}" for pool in ("app-blog", "www") for kind in ("json", "php")]

@@ -280,6 +280,8 @@ def test_sessions_in_the_database_outlast_a_run_and_a_switchover(site, cluster):
     said = site.run("site", "--diff")
     secrets = re.findall("[0-9a-f]{32}", cluster.run("host1", "cat /etc/ha-web-php-sessions/pool-app-blog.json"))
     assert [one in said for one in secrets] == [False, False]
+    # The application of the test before has left in this run.
+    assert [cluster.run(host, "find /etc/ha-web-php-sessions -name '*notes*'") for host in cluster.web] == [""] * 3
     assert [int(cluster.run(cluster.client, count)) - first for _one in "abc"] == [1, 2, 3]
     assert Database(cluster).sql("host1", "SELECT COUNT(*) > 0 FROM ha_web_sessions.sessions") == [["1"]]
     assert counters(cluster, 50) == {"session": 50, "flock": 50, "fcntl": 150}

@@ -7,6 +7,7 @@ from __future__ import annotations
 import stat
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, replace
+from pathlib import PurePosixPath
 from typing import Any
 
 from ...module_utils._application.model import Application, is_below
@@ -55,6 +56,7 @@ def configure(
     store = store_of(sessions)
     in_database = pools if store == "database" else []
     problems += database_sessions.problems(values, in_database)
+    scripts = list(database_sessions.scripts(role, values, in_database, _with_former_users(role)))
     packages = _packages(values["extensions"], version, store)
     problems += unknown_packages(packages, available, version)
     problems += users.conflicts(role["pools"], role.variable("apache_virtual_hosts"), role.applications)
@@ -78,7 +80,8 @@ def configure(
         "store": store,
         "folders": values["session_folders"],
         "session_folder": DATABASE_SESSIONS,
-        "session_scripts": list(database_sessions.scripts(role, values, in_database, _with_former_users(role))),
+        "session_scripts": scripts,
+        "session_files": [PurePosixPath(one[key]).name for one in scripts for key in ("path", "settings")],
         "own_users": sorted({one.user for one in _with_former_users(role) if one.uid}),
         "releases": {one.folder("").rstrip("/"): _release_settings(one, trusted) for one in role.applications},
         "uses_database": _uses_database(role),

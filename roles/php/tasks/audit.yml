@@ -10,7 +10,7 @@
 
 - name: Audit PHP-FPM
   lvs.ha_web.ensure:
-    steps: "{{ __php_steps.values() | flatten }}"
+    steps: "{{ __php_steps.values() | flatten + __php_reloaded_steps }}"
     audit:
       commands:
         - subject: "{{ __php_directory }}/php-fpm.conf"

@@ -119,6 +119,12 @@ __php_steps:
     - file: {path: "/etc/php/{item}/fpm/php-fpm.conf", state: absent}
       each: *former
       diff: false
+# A pool needs its script until PHP-FPM has been reloaded without it.
+__php_reloaded_steps:
+  - file: {path: "{{ __php_config.session_folder }}", state: directory}
+    purge: pool-*
+    keep: "{{ __php_config.session_files }}"
+    when: "{{ __php_config.store == 'database' }}"
 __php_role:
   name: php
   owns:
