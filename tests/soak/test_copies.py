@@ -18,8 +18,9 @@ from lab.tools.applications import archive
 
 HOME, TITLE = "/srv/applications/blog", "Written at the original"
 CURL = "curl --silent --insecure --max-time 90 --resolve blog.example.test:443:{} https://blog.example.test"
+# The nodes have the keys of SSH and the stand-in certificate from their common image.
 KEYS = f"""find /etc /var/lib/ha-web* -type f -size -20k -exec grep -l -e '-BEGIN .*PRIVATE KEY' {{}} + |
-    grep --invert-match snakeoil | xargs sha256sum {HOME}/secret"""
+    grep --invert-match -e ssh_host_ -e snakeoil | xargs sha256sum {HOME}/secret"""
 REPOSITORY = "find /vault -type f | sort"
 
 
