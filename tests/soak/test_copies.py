@@ -94,7 +94,8 @@ def test_it_does_not_act_while_the_original_does(site):
     wait_for("two more runs of the original's task", lambda: site.task_mails("live") >= before[0] + 2, 180, every=5)
     assert site.heartbeats(cluster) > before[1]
     assert (site.task_mails("staging"), site.heartbeats(site.copy), site.provider.mails("Of the copy")) == (0, 0, [])
-    assert cluster.run("staging", "journalctl --quiet --unit='ha-web-task@*'") == ""
+    units = "journalctl --field=_SYSTEMD_UNIT; journalctl --field=UNIT"
+    assert ["ha-web-task@" in cluster.run(host, units) for host in ("live", "staging")] == [True, False]
     assert cluster.run("client", REPOSITORY) == site.stored
     assert status.wait_until(cluster, "staging", "a report", lambda seen: seen["copy"])["copy"] == ["staging"]
 
