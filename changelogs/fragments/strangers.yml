@@ -8,6 +8,9 @@ breaking_changes:
     stay ``www-data``, for example because it writes to a folder outside its ``shared`` and ``local`` ones, or because
     a task of ``ha_web_tasks`` writes to its share.
   - >-
+    An application's user is named after it, and its files cannot move while the user changes. So when you rename
+    ``shop``, give it ``user: app-shop``.
+  - >-
     The share of an application with its own user cannot have ``owner``, ``group`` or ``squash: all``, and one on a
     server that is not ours must be given to that user. ``site`` stops before any change, and names the remedy.
   - >-

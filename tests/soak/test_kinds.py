@@ -447,7 +447,7 @@ def test_renamed_application_keeps_its_secrets_and_its_maintenance(site: EditedS
     """Its notes and its cookies are encrypted."""
     one = author(site, "laravel")
     site.run("maintenance", application="laravel", state="on")
-    declared(site, "laravel").update(name="shop", database="laravel")
+    declared(site, "laravel").update(name="shop", database="laravel", user="app-laravel")
     assert "NOT VERIFIED: shop is in maintenance" in site.run(application_copy=True)
     assert one.statuses() == {503}
     site.run("maintenance", application="shop", state="off")
