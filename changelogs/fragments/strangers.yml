@@ -43,3 +43,4 @@ bugfixes:
   - >-
     With a user of its own, an application's ``files`` gave 403 where only a link or an alias leads to them.
   - The password of sessions in the database stayed on the servers for a pool that was renamed or removed.
+  - Requests that wait for a change of an application's user waited longer with each file of its shares.

@@ -35,8 +35,8 @@ def _listed(folder: str) -> list[os.DirEntry[str]]:
         return sorted(entries, key=lambda one: one.name, reverse=True)
 
 
-def walk(top: int) -> Iterator[tuple[int, str]]:
-    """Yield each name below an open folder, with its own folder, which is open until the next.
+def walk(top: int) -> Iterator[tuple[int, os.DirEntry[str]]]:
+    """Yield each entry below an open folder, with its own folder, which is open until the next.
 
     No link is followed, whatever is replaced meanwhile, and no path is too long. Raises OSError.
     """
@@ -64,13 +64,13 @@ def walk(top: int) -> Iterator[tuple[int, str]]:
             os.close(one)
 
 
-def _names(folder: int) -> Generator[tuple[int, str], None, list[str]]:
+def _names(folder: int) -> Generator[tuple[int, os.DirEntry[str]], None, list[str]]:
     """Return those of folders."""
     found = []
     with suppress(FileNotFoundError), os.scandir(folder) as entries:
-        found = [(one.name, one.is_dir(follow_symlinks=False)) for one in entries]
-    yield from ((folder, name) for name, _is_folder in found)
-    return [name for name, is_folder in found if is_folder]
+        found = [(one, one.is_dir(follow_symlinks=False)) for one in entries]
+    yield from ((folder, one) for one, _is_folder in found)
+    return [one.name for one, is_folder in found if is_folder]
 
 
 def remove(path: str | os.PathLike[str]) -> None:

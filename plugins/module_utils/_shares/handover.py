@@ -3,8 +3,8 @@
 """The files of a share go to another user while the former one still works with them.
 
 The top folder keeps strangers out all along. So ``lend`` can take its time: it gives files away, and lets everybody
-read and write them. ``give`` does the rest while requests wait, and ``settle`` puts the modes back.
-Each can be repeated, and may raise OSError.
+read and write them. ``give`` does the rest while requests wait, so it asks the storage about no file that was lent.
+``settle`` puts the modes back. Each can be repeated, and may raise OSError.
 """
 
 from __future__ import annotations
@@ -26,6 +26,7 @@ class Handover:
 
     def __init__(self, top: str, owner: Owner, former: Collection[int], journal: Path) -> None:
         self._top, self._owner, self._journal = top, owner, journal
+        self._lent = Path(f"{journal}.keys")
         self._former = {*former, os.stat(top).st_uid} - {0}
 
     def lend(self) -> None:
@@ -34,19 +35,22 @@ class Handover:
         if found.st_mode & stat.S_IXOTH or found.st_uid == self._owner.uid:
             return
         make_folder(str(self._journal.parent))
-        with self._opened() as top, self._journal.open("a", buffering=1) as journal:
-            for path, one in entries(top, self._can_be_lent):
+        with self._opened() as top, self._journal.open("a", buffering=1) as journal, self._lent.open("a") as lent:
+            for path, one, key in entries(top, self._can_be_lent):
                 if one.st_mode & _EVERYBODY != _EVERYBODY:
                     journal.write(f"{one.st_ino} {stat.S_IMODE(one.st_mode)}\n")
                 os.chmod(path, stat.S_IMODE(one.st_mode) | _EVERYBODY)
                 os.chown(path, self._owner.uid, self._owner.gid)
+                print(key, file=lent, flush=True)
 
     def give(self) -> None:
+        lent = set(self._lent.read_text(encoding="ascii").split()) if self._lent.exists() else ()
         with self._opened() as top:
-            give(top, self._former, self._owner)
+            give(top, self._former, self._owner, lent)
 
     def settle(self) -> None:
         """Also give away what the former user has made after all."""
+        self._lent.unlink(missing_ok=True)
         self.give()
         with suppress(FileNotFoundError), self._opened() as top:
             lines = (line.split() for line in self._journal.read_text(encoding="ascii").splitlines())
@@ -55,7 +59,7 @@ class Handover:
             def is_lent(one: os.stat_result) -> bool:
                 return one.st_ino in modes and one.st_mode == stat.S_IFREG | modes[one.st_ino] | _EVERYBODY
 
-            for path, one in entries(top, is_lent):
+            for path, one, _key in entries(top, is_lent):
                 os.chmod(path, modes[one.st_ino])
             self._journal.unlink()
 

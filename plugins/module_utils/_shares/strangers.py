@@ -38,6 +38,6 @@ def take_back(top: str, owner: Owner) -> None:
     """Give all of them to the owner. Raises OSError."""
     handle = os.open(top, os.O_RDONLY | os.O_DIRECTORY)
     try:
-        give(handle, {one.st_uid for _path, one in entries(handle, lambda one: one.st_uid != owner.uid)}, owner)
+        give(handle, {one.st_uid for _path, one, _key in entries(handle, lambda one: one.st_uid != owner.uid)}, owner)
     finally:
         os.close(handle)

@@ -152,7 +152,7 @@ def deep():
 
 def test_tree_deeper_than_any_path_is_handed_over_and_removed(deep) -> None:
     handle, before = os.open(root := deep(2100), os.O_RDONLY), len(os.listdir("/proc/self/fd"))
-    assert len({one.st_ino for _path, one in _owners.entries(handle, bool)}) == 2 * 2100 + 1
+    assert len({one.st_ino for _path, one, _key in _owners.entries(handle, bool)}) == 2 * 2100 + 1
     assert len(os.listdir("/proc/self/fd")) == before
     os.close(handle)
     disk.remove(root)

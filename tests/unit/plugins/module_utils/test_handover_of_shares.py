@@ -77,6 +77,26 @@ def test_taken_back_after_any_step(top: Path, steps: list[str]) -> None:
     assert state(top) == before
 
 
+def test_requests_wait_for_no_question_about_a_lent_file(top: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    with acting_as(OLD):
+        for name in (*map(str, range(200)), "two\nlines \udcff"):
+            (top / "month" / name).touch(0o644)
+    handover(top).lend()
+    with acting_as(OLD):
+        (top / "month/new").touch(0o600)
+        (top / "new").touch(0o600)
+        (top / "new").replace(top / "month/0")
+    asked, real = [], os.stat
+    monkeypatch.setattr(
+        os, "stat", lambda name, **keys: ("dir_fd" in keys and asked.append(name)) or real(name, **keys)
+    )
+    handover(top).give()
+    assert sorted(asked) == ["0", "month", "new", "private"]
+    assert all(may(NEW, one, "a") for one in (top / "month").iterdir())
+    handover(top).settle()
+    assert [one.name for one in top.parent.iterdir()] == ["share"]
+
+
 def test_no_link_is_followed(top: Path) -> None:
     other = top.with_name("other")
     other.mkdir()
