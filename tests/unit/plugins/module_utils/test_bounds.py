@@ -169,8 +169,8 @@ def test_tree_deeper_than_python_calls_is_searched(deep) -> None:
 def test_walk_does_not_leave_by_a_folder_that_is_moved(deep) -> None:
     handle = os.open(root := deep(100), os.O_RDONLY)
     with pytest.raises(OSError, match="moved meanwhile"):
-        for _folder, name in _trees.walk(handle):
-            if name == "file":
+        for _folder, one in _trees.walk(handle):
+            if one.name == "file":
                 (root / ("b/" * 90)).rename(root.parent / "out")
     os.close(handle)
 
@@ -205,7 +205,7 @@ def test_both_walks_find_all_of_any_tree(tmp_path_factory: pytest.TempPathFactor
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(_trees, "_HELD", 2)
         walked = _trees.walk(handle := os.open(root, os.O_RDONLY))
-        assert sorted(f"{os.readlink(f'/proc/self/fd/{folder}')}/{name}" for folder, name in walked) == planted
+        assert sorted(f"{os.readlink(f'/proc/self/fd/{folder}')}/{one.name}" for folder, one in walked) == planted
     os.close(handle)
 
 
