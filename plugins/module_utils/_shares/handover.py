@@ -41,7 +41,7 @@ class Handover:
                     journal.write(f"{one.st_ino} {stat.S_IMODE(one.st_mode)}\n")
                 os.chmod(path, stat.S_IMODE(one.st_mode) | _EVERYBODY)
                 os.chown(path, self._owner.uid, self._owner.gid)
-                print(key, file=lent, flush=True)
+                lent.write(f"{key}\n")
 
     def give(self) -> None:
         lent = set(self._lent.read_text(encoding="ascii").split()) if self._lent.exists() else ()
