@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""PHP's sessions on a web server: what stands against their folders, and how they get to another user."""
+"""PHP's sessions on a web server: what stands against their folders, and how their rows get to another pool."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from contextlib import nullcontext, suppress
 from typing import Any
 
 from ._atomic_write import replace
-from ._users import User, acting_as, owner_of
+from ._users import User, acting_as
 
 Pool = Mapping[str, Any]
 LOCAL_SESSIONS = "/var/lib/php/ha-web-sessions"
@@ -22,9 +22,6 @@ LOCAL_SESSIONS = "/var/lib/php/ha-web-sessions"
 DATABASE_SESSIONS = "/etc/ha-web-php-sessions"
 # As many as the kernel follows.
 _LINKS = 40
-# A file of this size is no session that PHP could load.
-_LARGEST = 64 << 20
-_PLAIN = os.O_NOFOLLOW | os.O_NONBLOCK
 
 
 def replaceable(pools: Sequence[Pool]) -> list[str]:
@@ -57,41 +54,10 @@ def of_other_users(pools: Sequence[Pool], reader: str = "") -> list[str]:
     return found
 
 
-def copy(source: str, target: str, user: User) -> None:
-    """Copy the sessions that ``target`` lacks or has in an older version, the newest first. Each side as its owner."""
-    try:
-        with acting_as(user):
-            former = owner_of(os.lstat(source))
-    except FileNotFoundError:
-        return
-    times = {}
-    with acting_as(former), os.scandir(source) as listed:
-        for one in listed:
-            with suppress(FileNotFoundError):
-                if one.name.startswith("sess_") and one.is_file(follow_symlinks=False):
-                    times[one.name] = one.stat(follow_symlinks=False).st_mtime_ns
-    for name in sorted(times, key=times.__getitem__, reverse=True):
-        with suppress(FileNotFoundError):
-            with acting_as(former), open(os.open(f"{source}/{name}", os.O_RDONLY | _PLAIN), "rb") as file:
-                content = file.read(_LARGEST)
-            with acting_as(user):
-                if len(content) < _LARGEST:
-                    _store(f"{target}/{name}", content, times[name])
-
-
 def pass_on(former: str, key: str, user: User) -> None:
     """Let the pool with this key take over the rows that the pool with the former one has by now."""
     path = f"{DATABASE_SESSIONS}/former-{hashlib.sha256(key.encode()).hexdigest()}"
     replace(path, former, 0o640, owner=(0, user.gid))
-
-
-def _store(path: str, content: bytes, time: int) -> None:
-    with open(os.open(path, os.O_WRONLY | os.O_CREAT | _PLAIN, 0o600), "wb") as file:
-        found = os.fstat(file.fileno())
-        if not found.st_size or found.st_mtime_ns < time:
-            file.write(content)
-            file.truncate()
-            os.utime(file.fileno(), ns=(time, time))
 
 
 def _way(target: str) -> Iterator[tuple[str, os.stat_result]]:

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import errno
 import os
-from collections.abc import Callable, Generator, Iterator
+from collections.abc import Callable, Generator, Iterable, Iterator
 from contextlib import suppress
 
 from ._command import output_of
@@ -14,6 +14,7 @@ from ._command import output_of
 _FOLDER = os.O_RDONLY | os.O_DIRECTORY | os.O_NOFOLLOW
 # So many levels stay open. From deeper ones the way back is "..".
 _HELD = 64
+Walk = Iterable[tuple[int, "os.DirEntry[str]"]]
 
 
 def below(folder: str, wanted: Callable[[os.DirEntry[str]], bool] = bool) -> Iterator[os.DirEntry[str]]:
@@ -35,7 +36,7 @@ def _listed(folder: str) -> list[os.DirEntry[str]]:
         return sorted(entries, key=lambda one: one.name, reverse=True)
 
 
-def walk(top: int) -> Iterator[tuple[int, os.DirEntry[str]]]:
+def walk(top: int) -> Walk:
     """Yield each entry below an open folder, with its own folder, which is open until the next.
 
     No link is followed, whatever is replaced meanwhile, and no path is too long. Raises OSError.
@@ -66,11 +67,13 @@ def walk(top: int) -> Iterator[tuple[int, os.DirEntry[str]]]:
 
 def _names(folder: int) -> Generator[tuple[int, os.DirEntry[str]], None, list[str]]:
     """Return those of folders."""
-    found = []
+    folders = []
     with suppress(FileNotFoundError), os.scandir(folder) as entries:
-        found = [(one, one.is_dir(follow_symlinks=False)) for one in entries]
-    yield from ((folder, one) for one, _is_folder in found)
-    return [one.name for one, is_folder in found if is_folder]
+        for one in entries:
+            if one.is_dir(follow_symlinks=False):
+                folders.append(one.name)
+            yield folder, one
+    return folders
 
 
 def remove(path: str | os.PathLike[str]) -> None:

@@ -17,13 +17,13 @@ description:
 options:
   step:
     description:
-      - On a web server, V(look) tells whose user changes, and V(begin) records that. V(pause) stops tasks and workers.
-        V(hold) has requests wait and reloads Apache, V(take) gives the new user its sessions and the server's
-        folders, V(open) lets requests in, and V(end) records the new user.
-      - Where root may change a share, V(lend) gives away most files before requests wait, V(give) the rest while they
+      - On a web server, V(look) tells whose user changes, and V(begin) records that. V(copy) copies sessions, and
+        V(pause) stops tasks and workers. V(hold) has requests wait and reloads Apache, V(take) gives the new user the
+        latest sessions and the server's folders, V(open) lets requests in, and V(end) records the new user.
+      - Where root may change a share, V(lend) gives away its files before requests wait, V(give) the newest while they
         do, and V(settle) restores the modes. V(repair) gives to an application what others own in its shares.
     type: str
-    choices: [look, begin, lend, pause, hold, give, take, open, settle, end, repair]
+    choices: [look, begin, lend, copy, pause, hold, give, take, open, settle, end, repair]
     required: true
   applications: {description: As JSON from P(lvs.ha_web.role#lookup)., type: str}
   shares:
@@ -67,7 +67,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, ReleaseError
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.new_user import NewUsers, hand_over, repair
 
-STEPS = ["look", "begin", "lend", "pause", "hold", "give", "take", "open", "settle", "end", "repair"]
+STEPS = ["look", "begin", "lend", "copy", "pause", "hold", "give", "take", "open", "settle", "end", "repair"]
 
 
 def main() -> None:
@@ -86,7 +86,8 @@ def main() -> None:
     given, step = module.params, module.params["step"]
     umask = os.umask(0o022)
     try:
-        users = NewUsers([Application(**one) for one in json.loads(given["applications"] or "{}").values()])
+        applications = [Application(**one) for one in json.loads(given["applications"] or "{}").values()]
+        users = NewUsers(applications, given["sessions"], given["leads"])
         if step == "look":
             module.exit_json(**users.look(given["shares"]))
         elif step == "repair":
@@ -97,7 +98,7 @@ def main() -> None:
         elif step in ("lend", "give", "settle"):
             hand_over(step, given["shares"], given["former"])
         elif step == "take":
-            users.take(given["sessions"], given["leads"], json.loads(given["session_keys"] or "{}"))
+            users.take(json.loads(given["session_keys"] or "{}"))
         else:
             getattr(users, step)()
     except (ReleaseError, OSError) as error:

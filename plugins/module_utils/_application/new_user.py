@@ -9,19 +9,21 @@ waits goes on as the new one.
 from __future__ import annotations
 
 import grp
+import math
 import os
 import pwd
+import time
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
 from .._owners import Owner
-from .._php_sessions import LOCAL_SESSIONS, copy, pass_on
+from .._php_sessions import LOCAL_SESSIONS, pass_on
 from .._shares.handover import Handover
 from .._shares.mounts import is_mounted
 from .._shares.strangers import stranger, take_back
 from .._users import HTTPD_GID
-from . import account, apache, gate
+from . import account, apache, gate, session_files
 from .model import Application, ReleaseError
 from .node import Node
 
@@ -29,13 +31,19 @@ Share = Mapping[str, Any]
 JOURNALS = "/var/lib/ha-web"
 # For so long a client of GlusterFS remembers whose a file was.
 _REMEMBERED_S = 1.5
+# Shares and sessions each get so long while requests wait. What is left follows when they go on.
+_HELD_S = gate.LONGEST_S / 5
 
 
 class NewUsers:
-    """The steps on a web server, in their order. Each may raise ReleaseError or OSError."""
+    """The steps on a web server, in their order. Each may raise ReleaseError or OSError.
 
-    def __init__(self, applications: Sequence[Application]) -> None:
-        self._applications = applications
+    ``sessions`` is the folder above those of the pools. The server that ``leads`` copies the sessions of a share. Each
+    adds those that it had on its own disk.
+    """
+
+    def __init__(self, applications: Sequence[Application], sessions: str = "", leads: bool = False) -> None:
+        self._applications, self._sessions, self._leads = applications, sessions, leads
         self._former = {one.name: account.former(one) for one in applications}
         self._changing = [one for one in applications if self._former[one.name]]
 
@@ -60,6 +68,11 @@ class NewUsers:
         for one in self._changing:
             account.begin(one)
 
+    def copy(self) -> None:
+        """The second round is short. It takes what has changed during the first."""
+        self._copy_sessions()
+        self._copy_sessions()
+
     def pause(self) -> None:
         for one in self._changing:
             account.pause(one)
@@ -70,20 +83,14 @@ class NewUsers:
             gate.close(one.user_gate)
         apache.reload()
 
-    def take(self, sessions: str, leads: bool, keys: Mapping[str, str]) -> None:
-        """``sessions`` is the folder above those of the pools, and ``keys`` are theirs in the database.
-
-        The server that ``leads`` copies the sessions of a share. Each adds those that it had on its own disk.
-        """
+    def take(self, keys: Mapping[str, str]) -> None:
+        """``keys`` are those of the pools in the database."""
         for one in self._changing:
             node, pool = Node(one), self._former[one.name]["pool"]
             node.settle(hands_over=True)
-            if not (pool and one.pool) or pool == one.pool:
-                continue
-            for source in {LOCAL_SESSIONS, *[sessions] * leads} if sessions else ():
-                copy(f"{source}/{pool}", f"{sessions}/{one.pool}", node.folders.user())
-            if {pool, one.pool} <= set(keys):
+            if pool != one.pool and {pool, one.pool} <= set(keys):
                 pass_on(keys[pool], keys[one.pool], node.folders.user())
+        self._copy_sessions(time.monotonic() + _HELD_S)
 
     def open(self) -> None:
         for one in self._changing:
@@ -91,18 +98,30 @@ class NewUsers:
 
     def end(self) -> None:
         for one in self._changing:
+            for journal in Path(JOURNALS).glob(f"copied-sessions.{one.name}.*"):
+                journal.unlink()
             account.remember(one)
+
+    def _copy_sessions(self, until: float = math.inf) -> None:
+        for one in self._changing if self._sessions else ():
+            pool = self._former[one.name]["pool"]
+            for folder in {LOCAL_SESSIONS, *[self._sessions] * self._leads} if pool and one.pool else ():
+                if pool != one.pool:
+                    source, target = f"{folder}/{pool}", f"{self._sessions}/{one.pool}"
+                    journal = Path(JOURNALS, f"copied-sessions.{one.name}.{one.pool}{source.replace('/', '.')}")
+                    session_files.copy(source, target, Node(one).folders.user(), journal, until)
 
 
 def hand_over(step: str, shares: Sequence[Share], former: Sequence[int]) -> None:
     """Take a step of a handover. A share without an application holds sessions, and gets only its mode."""
+    until = [time.monotonic() + _HELD_S] if step == "give" else []
     for share in shares:
         path = share["path"]
         if share["mounted"] and not is_mounted(path):
             raise ReleaseError(f"the share {path} is not mounted. Fix its storage, and run this again.")
         declared = _declared(share)
         if share["application"]:
-            getattr(Handover(path, declared, former, Path(JOURNALS, f"lent-{share['name']}")), step)()
+            getattr(Handover(path, declared, former, Path(JOURNALS, f"lent-{share['name']}")), step)(*until)
         elif step == "settle":
             os.chown(path, declared.uid, declared.gid)
             os.chmod(path, declared.mode)

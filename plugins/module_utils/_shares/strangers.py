@@ -10,6 +10,7 @@ from contextlib import suppress
 from itertools import islice
 
 from .._owners import Owner, entries, give
+from .._trees import walk
 
 # Each look is a round trip on replicated storage. A copy changes whole folders, so a few files of each tell.
 _OF_A_FOLDER, _IN_ALL = 12, 240
@@ -38,6 +39,6 @@ def take_back(top: str, owner: Owner) -> None:
     """Give all of them to the owner. Raises OSError."""
     handle = os.open(top, os.O_RDONLY | os.O_DIRECTORY)
     try:
-        give(handle, {one.st_uid for _path, one, _key in entries(handle, lambda one: one.st_uid != owner.uid)}, owner)
+        give(handle, {one.st_uid for _path, one in entries(walk(handle), lambda one: one.st_uid != owner.uid)}, owner)
     finally:
         os.close(handle)

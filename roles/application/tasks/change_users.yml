@@ -5,16 +5,22 @@
   module_defaults:
     lvs.ha_web.application_user:
       applications: "{{ __application_config.chosen }}"
+      sessions: "{{ __php_config.identities[0].session_path | dirname }}"
+      leads: "{{ __php_config.folders != 'shared' or inventory_hostname == __application_hosts[0] }}"
   any_errors_fatal: true
   block:
     - name: Record that users change
       lvs.ha_web.application_user:
         step: begin
 
-    - name: Open the shares' files to the new users, which may take long
+    - name: Open the shares to the new users, which may take long
       ansible.builtin.import_tasks: hand_over.yml
       vars:
         __application_step: lend
+
+    - name: Copy sessions to the new users, which may take long
+      lvs.ha_web.application_user:
+        step: copy
 
     - name: Pause tasks and workers
       lvs.ha_web.application_user:
@@ -34,13 +40,15 @@
     - name: Give sessions, folders and files to the new users
       lvs.ha_web.application_user:
         step: take
-        sessions: "{{ __php_config.identities[0].session_path | dirname }}"
-        leads: "{{ __php_config.folders != 'shared' or inventory_hostname == __application_hosts[0] }}"
         session_keys: "{{ __php_config.session_scripts | items2dict('pool', 'key') | to_json }}"
 
     - name: Let requests in
       lvs.ha_web.application_user:
         step: open
+
+    - name: Copy the sessions for which there was no time
+      lvs.ha_web.application_user:
+        step: copy
 
     - name: Restore the modes of the shares' files, which may take long
       ansible.builtin.import_tasks: hand_over.yml

@@ -20,11 +20,17 @@ from ansible_collections.lvs.ha_web.plugins.module_utils import (
     _bounded,
     _fastcgi,
     _owners,
-    _php_sessions,
     _probe,
     _trees,
 )
-from ansible_collections.lvs.ha_web.plugins.module_utils._application import changes, commands, disk, visit, writable
+from ansible_collections.lvs.ha_web.plugins.module_utils._application import (
+    changes,
+    commands,
+    disk,
+    session_files,
+    visit,
+    writable,
+)
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import ReleaseError
 from ansible_collections.lvs.ha_web.plugins.module_utils._htaccess import closing, denials, search, top
 from ansible_collections.lvs.ha_web.plugins.module_utils._shares import mirror
@@ -120,7 +126,7 @@ def test_file_that_is_too_large_for_a_session_is_not_read(tmp_path: Path) -> Non
     (tmp_path / "sess_a").write_text("a")
     with open(tmp_path / "sess_b", "wb") as hole:
         hole.truncate(1 << 40)
-    _php_sessions.copy(str(tmp_path), str(tmp_path / "new"), owner_of(tmp_path.stat()))
+    session_files.copy(str(tmp_path), str(tmp_path / "new"), owner_of(tmp_path.stat()), tmp_path / "journal")
     assert os.listdir(tmp_path / "new") == ["sess_a"]
 
 
@@ -152,7 +158,7 @@ def deep():
 
 def test_tree_deeper_than_any_path_is_handed_over_and_removed(deep) -> None:
     handle, before = os.open(root := deep(2100), os.O_RDONLY), len(os.listdir("/proc/self/fd"))
-    assert len({one.st_ino for _path, one, _key in _owners.entries(handle, bool)}) == 2 * 2100 + 1
+    assert len({one.st_ino for _path, one in _owners.entries(_trees.walk(handle), bool)}) == 2 * 2100 + 1
     assert len(os.listdir("/proc/self/fd")) == before
     os.close(handle)
     disk.remove(root)

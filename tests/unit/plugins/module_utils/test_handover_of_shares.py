@@ -4,16 +4,21 @@
 
 from __future__ import annotations
 
+import math
 import os
 import stat
 import tempfile
 from collections.abc import Iterator
+from itertools import count
 from pathlib import Path
+from random import Random
+from types import SimpleNamespace
 
 import pytest
+from ansible_collections.lvs.ha_web.plugins.module_utils._application import session_files
+from ansible_collections.lvs.ha_web.plugins.module_utils._application.session_files import copy
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.shares import Owners
 from ansible_collections.lvs.ha_web.plugins.module_utils._owners import Owner
-from ansible_collections.lvs.ha_web.plugins.module_utils._php_sessions import copy
 from ansible_collections.lvs.ha_web.plugins.module_utils._shares.handover import Handover
 from ansible_collections.lvs.ha_web.plugins.module_utils._users import HTTPD_GID, User, acting_as
 
@@ -91,10 +96,51 @@ def test_requests_wait_for_no_question_about_a_lent_file(top: Path, monkeypatch:
         os, "stat", lambda name, **keys: ("dir_fd" in keys and asked.append(name)) or real(name, **keys)
     )
     handover(top).give()
-    assert sorted(asked) == ["0", "month", "new", "private"]
+    assert sorted(asked) == ["0", "new"]
     assert all(may(NEW, one, "a") for one in (top / "month").iterdir())
     handover(top).settle()
     assert [one.name for one in top.parent.iterdir()] == ["share"]
+
+
+@pytest.mark.parametrize("seed", range(20))
+def test_any_share_serves_both_users_though_no_time_is_left_while_requests_wait(top: Path, seed: int) -> None:
+    random, folders = Random(seed), [top]
+    with acting_as(OLD):
+        for number in range(60):
+            path = random.choice(folders) / str(number)
+            if random.random() < 0.4:
+                path.mkdir()
+                folders.append(path)
+            else:
+                path.touch()
+            path.chmod(random.choice([0o700, 0o750, 0o755, 0o775, 0o777]) & (0o777 if path.is_dir() else 0o666))
+    before = state(top)
+    files = [top / name for name in before if (top / name).is_file()]
+    closed = [one for one in files if not before[str(one.relative_to(top))][2] & stat.S_IRGRP]
+    handover(top).lend()
+    assert all(may(OLD, one, "a") and not may(NEIGHBOUR, one) for one in files)
+    assert not any(may(APACHE, one) for one in closed)
+    handover(top).give(until=0)
+    assert all(may(NEW, one, "a") and not may(OLD, one) for one in (*files, *(one / "new" for one in folders)))
+    handover(top).settle()
+    after = state(top)
+    assert {name: after[name] for name in before} == {
+        name: (*OWN[:2], one[2] | stat.S_ISGID * (top / name).is_dir()) for name, one in before.items()
+    }
+
+
+@pytest.mark.parametrize(("user", "steps"), [(OLD, ["lend"]), (NEW, ["lend", "give"])])
+def test_what_copies_the_mode_of_a_lent_folder_does_not_stay_open(top: Path, user: User, steps: list[str]) -> None:
+    for step in steps:
+        getattr(handover(top), step)()
+    with acting_as(user):
+        (top / "month/day").mkdir()
+        (top / "month/day").chmod((top / "month").stat().st_mode & 0o777)
+        (top / "month/day/picture").touch()
+        (top / "month/day/picture").chmod((top / "month").stat().st_mode & 0o666)
+    handover(top).give(until=0)
+    handover(top).settle()
+    assert [state(top)[name] for name in ("month/day", "month/day/picture")] == [(*OWN[:2], x) for x in (0o2755, 0o644)]
 
 
 def test_no_link_is_followed(top: Path) -> None:
@@ -122,9 +168,39 @@ def test_sessions_are_copied_and_newer_ones_stay(top: Path) -> None:
         (top / "sess_link").symlink_to("private")
     with acting_as(NEW):
         (target / "sess_b").write_text("newer")
-    copy(str(top), str(target), NEW)
+    copy(str(top), str(target), NEW, top.with_name("journal"))
     assert {one.name: one.read_text() for one in target.iterdir()} == {"sess_a": "old", "sess_b": "newer"}
     assert (state(target)["sess_a"], (target / "sess_a").stat().st_mtime) == ((*NEW[:2], 0o600), 1000)
+
+
+def test_a_later_copy_of_sessions_takes_the_likeliest_changes_first(top: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    target, journal = top.with_name("sessions"), top.with_name("journal")
+    target.mkdir(0o700)
+    os.chown(target, *NEW[:2])
+
+    def write(text, **times):
+        with acting_as(OLD):
+            for name, time in times.items():
+                (top / f"sess_{name}").write_text(text)
+                os.utime(top / f"sess_{name}", (time, time))
+
+    def copied(until):
+        copy(str(top), str(target), NEW, journal, until)
+        return {one.name.removeprefix("sess_"): one.read_text() for one in target.iterdir()}
+
+    write("old", idle=1, unchanged=2, ended=3, active=4)
+    assert len(copied(math.inf)) == 4
+    write("new", idle=5, active=5, begun=5)
+    (top / "sess_ended").unlink()
+    # Each session takes a second.
+    monkeypatch.setattr(session_files, "time", SimpleNamespace(monotonic=count(1).__next__))
+    assert copied(3) == {"begun": "new", "active": "new", "unchanged": "old", "idle": "old"}
+    # The new user ends one, and keeps another that expires in the former folder.
+    (target / "sess_unchanged").unlink()
+    (target / "sess_active").touch()
+    (top / "sess_active").unlink()
+    assert copied(math.inf) == {"begun": "new", "active": "new", "idle": "new"}
+    assert stat.S_IMODE(journal.stat().st_mode) == 0o600
 
 
 @pytest.mark.parametrize(("saved", "today"), [(USUAL, OWN), (OWN, USUAL)])
