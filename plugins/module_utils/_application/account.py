@@ -28,7 +28,7 @@ def former(application: Application) -> dict[str, Any]:
 
     ``uids`` are those who may own its files, and ``pools`` the users of its own that Apache may send to.
     """
-    was = _read(application)
+    was = recorded(application)
     changes = "uids" in was or was["own"] != application.uid or (application.uid and was["user"] != application.user)
     if not (changes and live.release(application)):
         return {}
@@ -49,7 +49,7 @@ def begin(application: Application) -> None:
 def remember(application: Application) -> None:
     """Note that it serves with the declared user."""
     now = {"user": application.user, "own": application.uid, "pool": application.pool}
-    if not _file(application).exists() or _read(application) != now:
+    if not _file(application).exists() or recorded(application) != now:
         replace(str(_file(application)), json.dumps(now))
 
 
@@ -110,7 +110,8 @@ def _file(application: Application) -> Path:
     return Path(application.home, "user.json")
 
 
-def _read(application: Application) -> dict[str, Any]:
+def recorded(application: Application) -> dict[str, Any]:
+    """Return the ``user`` with whom it serves, its number if that is its ``own``, and its ``pool``."""
     with suppress(FileNotFoundError, NotADirectoryError):
         return dict(json.loads(_file(application).read_bytes()))
     # Up to 0.5.0 there was no record.

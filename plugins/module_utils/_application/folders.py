@@ -18,7 +18,7 @@ from .._found.node import exists
 from .._owners import Owner
 from .._shares.mounts import is_mounted
 from .._users import HTTPD_GID, HTTPD_GROUP, WEB_USER, User, acting_as
-from . import account, changes, writable
+from . import changes, writable
 from .disk import run
 from .model import MARK, SHARED_FILES, Application, Move, ReleaseError, is_below
 from .served import served
@@ -104,7 +104,6 @@ class Folders:
         for move in new:
             if not self._is_attached(move.new):
                 raise ReleaseError(f"the share {move.new} is not mounted. Fix its storage, and run this again.")
-            self._refuse_new_user(move)
             if writable.has_files(move.target, move.new):
                 raise ReleaseError(
                     f"{move.target} has files already, so those of {move.source} are not copied. The site serves as "
@@ -158,18 +157,6 @@ class Folders:
         """One release of each source: the dashboard adds no links to it."""
         releases = [mark.parent for mark in sorted(Path(self._application.home).glob(f"releases/*/{MARK}"))]
         return list({changes.read(str(one)).source: one for one in releases}.values())
-
-    def _refuse_new_user(self, move: Move) -> None:
-        """The new user copies the files, and could not read them. A rename changes a user that is named after it."""
-        application = self._application
-        with suppress(OSError, KeyError):
-            found = os.stat(move.old)
-            own = application.uid or found.st_gid == HTTPD_GID or account.former(application)
-            if own and found.st_uid != (application.uid or pwd.getpwnam(application.user).pw_uid):
-                raise ReleaseError(
-                    f"the files of {move.source} cannot move while its user changes. Do one after the other: in this "
-                    f"run, leave it the user {pwd.getpwuid(found.st_uid).pw_name}."
-                )
 
     def _pending(self) -> list[Move]:
         """Without those that the inventory has given up since."""

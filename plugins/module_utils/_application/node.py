@@ -123,6 +123,7 @@ class Node:
             "secret": secret.fingerprint(self._application.home),
             "former_secrets": secret.former_fingerprints(self._application.home),
             "maintenance": maintenance.read(self._application),
+            "account": account.recorded(self._application),
         }
         if not self.serving() or self._retired.exists():
             return {**known, "links": {}, "public": None, "filled": [], "in_service": False}

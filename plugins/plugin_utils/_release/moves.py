@@ -45,6 +45,8 @@ def moves(applications: Sequence[Application], seen: Seen, rename: Rename) -> di
         whole = [one for one in heirs if one not in taken]
         pairs += [(old, one, Move(one.path, old.place, old.place, one.place, one.place)) for one in whole]
     for index, (old, heir, move) in enumerate(pairs):
+        if move.source != move.target:
+            _refuse_new_user(declared[heir.application], move, seen[old.application])
         for other, _heir, its in pairs[:index]:
             if move.source == its.source or move.target == its.target:
                 names = sorted({f"{one.application}'s {one.path}" for one in (old, other, heir, _heir)})
@@ -56,6 +58,16 @@ def moves(applications: Sequence[Application], seen: Seen, rename: Rename) -> di
         name: [move for _old, heir, move in pairs if heir.application == name and move.source != move.target]
         for name in declared
     }
+
+
+def _refuse_new_user(heir: Application, move: Move, servers: Sequence[Mapping[str, Any]]) -> None:
+    """The new user copies the files, and could not read them. A rename changes a user that is named after it."""
+    for was in (said["account"] for said in servers if said["in_service"]):
+        if was["own"] != heir.uid:
+            raise ReleaseError(
+                f"{heir.name}: the files of {move.source} cannot move while its user changes. Do one after the other: "
+                f"in this run, give it user: {was['user'] if was['own'] else 'false'}."
+            )
 
 
 def _going(seen: Seen) -> list[_Folder]:

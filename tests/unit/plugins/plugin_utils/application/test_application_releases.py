@@ -414,6 +414,22 @@ def test_folders_that_cannot_be_paired_and_servers_that_are_away(servers: Server
     assert "local/two is no longer part of it, and keeps its files" in json.dumps(servers.deploy("same")["words"])
 
 
+@pytest.mark.parametrize(
+    ("own", "uid", "remedy"), [(61001, 61002, "app-shop"), (61001, 0, "app-shop"), (0, 61002, "false")]
+)
+def test_rename_that_changes_the_user_is_refused_by_the_plan(servers: Servers, own: int, uid: int, remedy: str) -> None:
+    declare(servers, "shop", shared="up")
+    servers.deploy("same")
+    write(servers.share("shop-up"), {"picture": ""})
+    write(servers.home(), {"user.json": json.dumps({"user": "app-shop", "own": own, "pool": "www"})})
+    declare(servers, "store", shared="up")
+    servers.copy, servers.keys["uid"] = True, uid
+    with pytest.raises(ReleaseError, match=f"store: the files of .*shop-up cannot move .* give it user: {remedy}\\."):
+        servers.moves("a", "same")
+    servers.keys["uid"] = own
+    assert [move.target for move in servers.moves("a", "same")] == [servers.share("store-up")]
+
+
 def test_document_root_changes_by_site_and_must_be_there(servers: Servers) -> None:
     servers.keys["public"] = "web"
     write(servers.source, {"web/page": ""})
