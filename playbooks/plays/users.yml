@@ -21,14 +21,20 @@
       ansible.builtin.include_role:
         name: lvs.ha_web.php
 
+    # It has only been reloaded, since no server was drained.
+    - name: Check whether Apache needs a restart
+      ansible.builtin.include_role:
+        name: lvs.ha_web.apache
+        tasks_from: check_threads
+
     - name: Queue the server for a reload
       ansible.builtin.include_tasks: ../tasks/queue_reload.yml
       vars:
-        __web_outdated: "{{ __php_done.unread }}"
+        __web_outdated: "{{ __php_done.unread + __apache_to_restart.stdout_lines }}"
         __web_queue: ha_web_with_former_pools
-      when: __php_done.unread | length > 0 and not ansible_check_mode
+      when: __web_outdated | length > 0 and not ansible_check_mode
 
-- name: Reload PHP-FPM without those pools
+- name: Reload PHP-FPM without those pools, and restart Apache where it needs that
   ansible.builtin.import_playbook: reload.yml
   vars:
     __web_queue: ha_web_with_former_pools
