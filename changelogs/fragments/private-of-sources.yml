@@ -31,3 +31,6 @@ bugfixes:
   - >-
     systemd starts nginx and Apache again however they have ended, and nginx goes on when the kernel kills one of its
     workers.
+  - >-
+    An archive among the uploads got 403 if it was named by a hash or a UUID that begins with ``db`` and a digit. It was
+    taken for a dump.

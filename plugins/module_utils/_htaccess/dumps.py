@@ -5,9 +5,11 @@
 from __future__ import annotations
 
 _PACKED = r"([._-]?(gz|bz2|xz|zst|lz4|zip|7z|rar|tar|tgz|bak|old|orig|txt|crypt|wal|[0-9])|~)*"
+# The rest of a hash or a UUID, by which uploads are often named. One in 400 begins like db2.
+_HASH = "(?=[0-9a-f-]{14,}[.])[0-9][0-9-]*[a-f]"
 _FILES = (
     rf"\.(sql|mysql|mysqldump|pgsql|dump|sqlite3?|sqlitedb|db|wpress|daf|jpa|sgbp){_PACKED}",
-    r"/(backup|dump|database|db)([._-]?[0-9][^/]*|\.tar)?\.(zip|tar|tgz|gz|bz2|xz|zst|7z|rar|bak)",
+    rf"/(backup|dump|database|db(?!{_HASH}))([._-]?[0-9][^/]*|\.tar)?\.(zip|tar|tgz|gz|bz2|xz|zst|7z|rar|bak)",
     # UpdraftPlus and Duplicator, wherever their folders are.
     rf"-db[0-9]*\.gz{_PACKED}",
     r"_[0-9]{14}_archive\.zip",
