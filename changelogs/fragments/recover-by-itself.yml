@@ -16,3 +16,4 @@ bugfixes:
   - Files that a full disk has left half made on replicated storage heal when there is room again. They gave
     ``Stale file handle``, and blocked updates.
   - A folder that several hosts have created in the same moment is healed, if the copies that lose hold no file.
+  - A self-heal daemon of GlusterFS that had lost the PID file of a volume never served that volume again.

@@ -158,11 +158,15 @@ def test_brick_that_has_crashed_starts_again(site: EditedSite) -> None:
 
 @pytest.mark.parametrize(
     "fault",
-    [f"pkill -KILL {HEALER}", "cd /run/gluster/shd/ha-web-shared && cp *.pid copy && mv copy *.pid"],
-    ids=["crashed", "stale PID file"],
+    [
+        f"pkill -KILL {HEALER}",
+        "cd /run/gluster/shd/ha-web-shared && cp *.pid copy && mv copy *.pid",
+        "rm /run/gluster/shd/ha-web-shared/*.pid",
+    ],
+    ids=["crashed", "stale PID file", "no PID file"],
 )
 def test_self_heal_daemon_starts_again(site: EditedSite, fault: str) -> None:
-    """A daemon that drops a volume may leave a PID file which it does not have open."""
+    """A daemon that drops a volume may leave no PID file, or one which it does not have open."""
 
     def heals_both_volumes(host: str, former: str) -> bool:
         """A start acts on all hosts, so one that is still under way would do the next watcher's work."""
@@ -172,7 +176,7 @@ def test_self_heal_daemon_starts_again(site: EditedSite, fault: str) -> None:
     with unnoticed(site):
         for host in ("store1", "store2"):
             former = site.cluster.run(host, f"cat /run/gluster/shd/ha-web-shared/*.pid && {fault}").strip()
-            wait_for("a new daemon", partial(heals_both_volumes, host, former), 120, every=1)
+            wait_for("a new daemon", partial(heals_both_volumes, host, former), 180, every=1)
     has_three_equal_copies(site)
 
 

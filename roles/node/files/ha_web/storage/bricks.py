@@ -119,7 +119,7 @@ class Volume:
         self._healed_at = time.monotonic()
         self._ran_at = dict.fromkeys(_DOWN_S, self._healed_at)
         self._pending: set[str] = set()
-        self._standstills = self._looked_up_at = 0
+        self._standstills = self._looked_up_at = self._healer_starts = 0
         self._asking: subprocess.Popen[str] | None = None
         self._starting: subprocess.Popen[str] | None = None
         # Since when the disk has room. It may have been full before this process started.
@@ -133,6 +133,8 @@ class Volume:
         up = bool(brick_pids(self._name))
         self._keep_running(_BRICK, up or info["status"] != "1" or not (brick / ".glusterfs").is_dir())
         heals = info.get("count") == "1" or has_healer(self._name)
+        if heals:
+            self._healer_starts = 0
         self._keep_running(_HEALER, heals or not up or info.get("cluster.self-heal-daemon", "").lower() in _OFF)
         self._follow_healing(pending(brick))
         disk = os.statvfs(brick if brick.exists() else brick.parent)
@@ -202,11 +204,19 @@ class Volume:
             units = ["glusterd", "ha-web-glusterfs-bricks"]
             if not any(subprocess.call(["systemctl", "is-active", "--quiet", unit]) for unit in units):
                 print(f"<4>The {part} of {self._name} does not run. Starting it.", flush=True)
-                # A daemon that has lost its PID file would not open the new one.
-                for pid in healer_pids(self._name) if part == _HEALER else ():
-                    with suppress(ProcessLookupError):
-                        os.kill(pid, signal.SIGKILL)
+                if part == _HEALER:
+                    self._end_healer()
                 self._starting = self._gluster("start", self._name, "force")
+
+    def _end_healer(self) -> None:
+        """A daemon that has lost a volume's PID file would not open a new one.
+
+        Without that file only other volumes name it. They need it, so it ends only once, at the second start.
+        """
+        self._healer_starts += 1
+        for pid in healer_pids("*" if self._healer_starts == 2 else self._name):
+            with suppress(ProcessLookupError):
+                os.kill(pid, signal.SIGKILL)
 
     def _follow_healing(self, files: set[str]) -> None:
         """Count how often in a row no file has healed for a while, although all bricks were there."""
