@@ -105,11 +105,12 @@ class NewUsers:
     def _copy_sessions(self, until: float = math.inf) -> None:
         for one in self._changing if self._sessions else ():
             pool = self._former[one.name]["pool"]
-            for folder in {LOCAL_SESSIONS, *[self._sessions] * self._leads} if pool and one.pool else ():
-                if pool != one.pool:
-                    source, target = f"{folder}/{pool}", f"{self._sessions}/{one.pool}"
-                    journal = Path(JOURNALS, f"copied-sessions.{one.name}.{one.pool}{source.replace('/', '.')}")
-                    session_files.copy(source, target, Node(one).folders.user(), journal, until)
+            if not (pool and one.pool) or pool == one.pool:
+                continue
+            for folder in {LOCAL_SESSIONS, *[self._sessions] * self._leads}:
+                source, target = f"{folder}/{pool}", f"{self._sessions}/{one.pool}"
+                journal = Path(JOURNALS, f"copied-sessions.{one.name}.{one.pool}{source.replace('/', '.')}")
+                session_files.copy(source, target, Node(one).folders.user(), journal, until)
 
 
 def hand_over(step: str, shares: Sequence[Share], former: Sequence[int]) -> None:

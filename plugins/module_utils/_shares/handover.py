@@ -50,7 +50,8 @@ class Handover:
                         os.chown(path, self._owner.uid, self._owner.gid)
 
     def give(self, until: float = math.inf) -> None:
-        """``until`` is a time of the monotonic clock."""
+        """``until`` is a time of the monotonic clock. It does not hold for a share of which nothing is lent."""
+        until = until if self._journal.exists() else math.inf
         with self._opened() as top:
             give(top, self._former, self._owner, lambda top: self._walk_past_lent(top, until))
 

@@ -143,6 +143,13 @@ def test_what_copies_the_mode_of_a_lent_folder_does_not_stay_open(top: Path, use
     assert [state(top)[name] for name in ("month/day", "month/day/picture")] == [(*OWN[:2], x) for x in (0o2755, 0o644)]
 
 
+def test_share_that_cannot_be_lent_is_given_whole_while_requests_wait(top: Path) -> None:
+    top.chmod(0o755)
+    handover(top).lend()
+    handover(top).give(until=0)
+    assert all(may(NEW, top / name, "a") for name in (*MODES, "month/new"))
+
+
 def test_no_link_is_followed(top: Path) -> None:
     other = top.with_name("other")
     other.mkdir()
