@@ -36,10 +36,11 @@ def _listed(folder: str) -> list[os.DirEntry[str]]:
         return sorted(entries, key=lambda one: one.name, reverse=True)
 
 
-def walk(top: int) -> Walk:
+def walk(top: int, lists: Callable[[os.stat_result], bool] = bool) -> Walk:
     """Yield each entry below an open folder, with its own folder, which is open until the next.
 
-    No link is followed, whatever is replaced meanwhile, and no path is too long. Raises OSError.
+    ``lists`` chooses the folders below. No link is followed, whatever is replaced meanwhile, and no path is too long.
+    Raises OSError.
     """
     held = [os.dup(top)]
     try:
@@ -50,7 +51,8 @@ def walk(top: int) -> Walk:
                     held.append(os.open(left.pop(), _FOLDER, dir_fd=held[-1]))
                 except (FileNotFoundError, NotADirectoryError):
                     continue
-                way.append((os.fstat(held[-1]), (yield from _names(held[-1]))))
+                found = os.fstat(held[-1])
+                way.append((found, (yield from _names(held[-1])) if lists(found) else []))
                 if len(held) > _HELD:
                     os.close(held.pop(-2))
             else:

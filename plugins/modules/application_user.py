@@ -34,6 +34,7 @@ options:
   former: {description: The numbers of the former users., type: list, elements: int, default: []}
   sessions: {description: The folder above those of the pools; empty to copy no sessions., type: str, default: ""}
   leads: {description: Whether this server copies the sessions of a share., type: bool, default: false}
+  round_seconds: {description: What the last V(lend) and V(copy) took together., type: float, default: 0}
   session_keys: {description: As JSON by pool; those of sessions in the database., type: str}
 attributes:
   check_mode:
@@ -57,11 +58,13 @@ RETURN = r"""
 found: {description: What had another owner., returned: by the step repair, type: list, elements: dict}
 changing: {description: The applications whose user changes., returned: by the step look, type: list, elements: str}
 former: {description: The numbers of their former users., returned: by the step look, type: list, elements: int}
+seconds: {description: What the step took., returned: by the steps that hand over, type: float}
 pools: {description: Of those of their own C(application) C(user) and C(uid)., returned: by the step look, type: list}
 """
 
 import json
 import os
+import time
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.model import Application, ReleaseError
@@ -79,12 +82,13 @@ def main() -> None:
             "former": {"type": "list", "elements": "int", "default": []},
             "sessions": {"type": "str", "default": ""},
             "leads": {"type": "bool", "default": False},
+            "round_seconds": {"type": "float", "default": 0},
             "session_keys": {"type": "str", "no_log": True},
         },
         supports_check_mode=True,
     )
     given, step = module.params, module.params["step"]
-    umask = os.umask(0o022)
+    umask, begun = os.umask(0o022), time.monotonic()
     try:
         applications = [Application(**one) for one in json.loads(given["applications"] or "{}").values()]
         users = NewUsers(applications, given["sessions"], given["leads"])
@@ -97,6 +101,8 @@ def main() -> None:
             pass
         elif step in ("lend", "give", "settle"):
             hand_over(step, given["shares"], given["former"])
+        elif step == "hold":
+            users.hold(given["round_seconds"])
         elif step == "take":
             users.take(json.loads(given["session_keys"] or "{}"))
         else:
@@ -105,7 +111,7 @@ def main() -> None:
         module.fail_json(msg=str(error))
     finally:
         os.umask(umask)
-    module.exit_json(changed=True)
+    module.exit_json(changed=True, seconds=time.monotonic() - begun)
 
 
 if __name__ == "__main__":

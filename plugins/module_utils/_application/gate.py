@@ -33,13 +33,13 @@ if int(since) and os.stat(gate).st_mtime_ns == int(since):
 """
 
 
-def close(path: str) -> None:
+def close(path: str, longer_s: float = 0) -> None:
     pipe = Path(f"{path}.closed")
     pipe.parent.mkdir(exist_ok=True)
     Path(f"{path}.open").touch(0o644)
     pipe.unlink(missing_ok=True)
     os.mkfifo(pipe, 0o644)
-    _detach(LONGEST_S, path, pipe.stat().st_mtime_ns)
+    _detach(LONGEST_S + longer_s, path, pipe.stat().st_mtime_ns)
     pipe.replace(path)
 
 

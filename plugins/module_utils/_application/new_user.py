@@ -9,10 +9,8 @@ waits goes on as the new one.
 from __future__ import annotations
 
 import grp
-import math
 import os
 import pwd
-import time
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
@@ -31,8 +29,6 @@ Share = Mapping[str, Any]
 JOURNALS = "/var/lib/ha-web"
 # For so long a client of GlusterFS remembers whose a file was.
 _REMEMBERED_S = 1.5
-# Shares and sessions each get so long while requests wait. What is left follows when they go on.
-_HELD_S = gate.LONGEST_S / 5
 
 
 class NewUsers:
@@ -69,18 +65,24 @@ class NewUsers:
             account.begin(one)
 
     def copy(self) -> None:
-        """The second round is short. It takes what has changed during the first."""
-        self._copy_sessions()
-        self._copy_sessions()
+        for one in self._changing if self._sessions else ():
+            pool = self._former[one.name]["pool"]
+            if not (pool and one.pool) or pool == one.pool:
+                continue
+            for folder in {LOCAL_SESSIONS, *[self._sessions] * self._leads}:
+                source, target = f"{folder}/{pool}", f"{self._sessions}/{one.pool}"
+                journal = Path(JOURNALS, f"copied-sessions.{one.name}.{one.pool}{source.replace('/', '.')}")
+                session_files.copy(source, target, Node(one).folders.user(), journal)
 
     def pause(self) -> None:
         for one in self._changing:
             account.pause(one)
 
-    def hold(self) -> None:
+    def hold(self, round_s: float) -> None:
+        """``round_s`` is what the last round through shares and sessions took. The gate must outlast the next."""
         for one in self._changing:
             gate.reopen(one.user_gate)
-            gate.close(one.user_gate)
+            gate.close(one.user_gate, 3 * round_s)
         apache.reload()
 
     def take(self, keys: Mapping[str, str]) -> None:
@@ -90,7 +92,7 @@ class NewUsers:
             node.settle(hands_over=True)
             if pool != one.pool and {pool, one.pool} <= set(keys):
                 pass_on(keys[pool], keys[one.pool], node.folders.user())
-        self._copy_sessions(time.monotonic() + _HELD_S)
+        self.copy()
 
     def open(self) -> None:
         for one in self._changing:
@@ -102,27 +104,17 @@ class NewUsers:
                 journal.unlink()
             account.remember(one)
 
-    def _copy_sessions(self, until: float = math.inf) -> None:
-        for one in self._changing if self._sessions else ():
-            pool = self._former[one.name]["pool"]
-            if not (pool and one.pool) or pool == one.pool:
-                continue
-            for folder in {LOCAL_SESSIONS, *[self._sessions] * self._leads}:
-                source, target = f"{folder}/{pool}", f"{self._sessions}/{one.pool}"
-                journal = Path(JOURNALS, f"copied-sessions.{one.name}.{one.pool}{source.replace('/', '.')}")
-                session_files.copy(source, target, Node(one).folders.user(), journal, until)
-
 
 def hand_over(step: str, shares: Sequence[Share], former: Sequence[int]) -> None:
     """Take a step of a handover. A share without an application holds sessions, and gets only its mode."""
-    until = [time.monotonic() + _HELD_S] if step == "give" else []
     for share in shares:
         path = share["path"]
         if share["mounted"] and not is_mounted(path):
             raise ReleaseError(f"the share {path} is not mounted. Fix its storage, and run this again.")
         declared = _declared(share)
         if share["application"]:
-            getattr(Handover(path, declared, former, Path(JOURNALS, f"lent-{share['name']}")), step)(*until)
+            journal = Path(JOURNALS, f"lent-{share['name']}")
+            getattr(Handover(path, declared, former, journal, share["mounted"]), step)()
         elif step == "settle":
             os.chown(path, declared.uid, declared.gid)
             os.chmod(path, declared.mode)

@@ -5,9 +5,7 @@
 from __future__ import annotations
 
 import json
-import math
 import os
-import time
 from contextlib import suppress
 from pathlib import Path
 
@@ -19,11 +17,10 @@ _LARGEST = 64 << 20
 _PLAIN = os.O_NOFOLLOW | os.O_NONBLOCK
 
 
-def copy(source: str, target: str, user: User, journal: Path, until: float = math.inf) -> None:
+def copy(source: str, target: str, user: User, journal: Path) -> None:
     """Repeat in ``target`` what has happened in ``source`` since the last copy, each side as its owner.
 
-    Ended sessions come first, then new ones, then those that were used last. It stops at ``until`` of the monotonic
-    clock. ``journal`` is a file for the times of what is copied. Raises OSError.
+    ``journal`` is a file for the times of what is copied. Raises OSError.
     """
     try:
         with acting_as(user):
@@ -34,9 +31,7 @@ def copy(source: str, target: str, user: User, journal: Path, until: float = mat
         names = {one.name for one in listed if one.name.startswith("sess_") and one.is_file(follow_symlinks=False)}
     copied: dict[str, int] = json.loads(journal.read_bytes()) if journal.exists() else {}
     try:
-        for name in sorted({*names, *copied}, key=lambda one: (one in names, -copied.get(one, math.inf))):
-            if time.monotonic() > until:
-                break
+        for name in {*names, *copied}:
             try:
                 with acting_as(former):
                     changed = os.lstat(f"{source}/{name}").st_mtime_ns

@@ -3,35 +3,39 @@
 """The files of a share go to another user while the former one still works with them.
 
 The top folder keeps strangers out all along. So ``lend`` can take its time: it gives files and folders away, and lets
-everybody use them. While requests wait, ``give`` looks for what was made meanwhile, as far as it gets in its time.
-``settle`` does the rest, and puts the modes back. Each can be repeated, and may raise OSError.
+everybody use them. A second time it takes only what was made meanwhile, and so does ``give`` while requests wait.
+``settle`` puts the modes back. Each can be repeated, and may raise OSError.
 """
 
 from __future__ import annotations
 
-import math
 import os
 import stat
 import time
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager, suppress
-from itertools import chain
 from pathlib import Path
 from urllib.parse import quote
 
-from .._atomic_write import make_folder
+from .._atomic_write import make_folder, replace
 from .._owners import Owner, entries, give
 from .._trees import Walk, walk
 from .._users import HTTPD_GID
 
 _LENT = {stat.S_IFREG: stat.S_IROTH | stat.S_IWOTH, stat.S_IFDIR: stat.S_IRWXO}
+_CLOCKS_DIFFER_S = 60
 
 
 class Handover:
-    """``former`` are users beside the top folder's; ``journal`` is a file for what is lent, with its mode."""
+    """``former`` are users beside the top folder's; ``journal`` is a file for what is lent, with its mode.
 
-    def __init__(self, top: str, owner: Owner, former: Collection[int], journal: Path) -> None:
-        self._top, self._owner, self._journal = top, owner, journal
+    A share that is ``mounted`` is GlusterFS's. There a look at a file is slow, and no inode number is used twice.
+    """
+
+    def __init__(self, top: str, owner: Owner, former: Collection[int], journal: Path, mounted: bool = False) -> None:
+        self._top, self._owner, self._journal, self._mounted = top, owner, journal, mounted
+        # It is there when a walk has ended.
+        self._mark = journal.with_name(f"{journal.name}.since")
         self._former = {*former, os.stat(top).st_uid} - {0}
 
     def lend(self) -> None:
@@ -40,22 +44,25 @@ class Handover:
         if found.st_mode & stat.S_IXOTH or found.st_uid == self._owner.uid:
             return
         make_folder(str(self._journal.parent))
+        since, others = time.time() - _CLOCKS_DIFFER_S, self._former - {self._owner.uid}
         with self._opened() as top, self._journal.open("a", buffering=1) as journal:
-            # The second walk is short. It takes what was made during the first.
-            for inner, entry in chain(walk(top), self._walk_past_lent(top)):
-                for path, one in entries([(inner, entry)], self._can_be_lent):
-                    journal.write(f"{one.st_ino} {one.st_mode & 0o777} {_key(entry)}\n")
+            for inner, entry in self._walk_past_lent(top) if self._mark.exists() else walk(top):
+                for path, one in entries([(inner, entry)], lambda one: one.st_uid in others):
+                    if not self._can_be_lent(one):
+                        since = self._since()
+                        continue
                     with suppress(FileNotFoundError):
+                        journal.write(f"{one.st_ino} {one.st_mode & 0o777} {_key(entry)}\n")
                         os.chmod(path, one.st_mode | self._inherited(one) | _LENT[stat.S_IFMT(one.st_mode)])
                         os.chown(path, self._owner.uid, self._owner.gid)
+        replace(str(self._mark), str(since))
 
-    def give(self, until: float = math.inf) -> None:
-        """``until`` is a time of the monotonic clock. It does not hold for a share of which nothing is lent."""
-        until = until if self._journal.exists() else math.inf
+    def give(self) -> None:
         with self._opened() as top:
-            give(top, self._former, self._owner, lambda top: self._walk_past_lent(top, until))
+            give(top, self._former, self._owner, self._walk_past_lent)
 
     def settle(self) -> None:
+        self._mark.unlink(missing_ok=True)
         self.give()
         modes: dict[int, int] = {}
         for inode, mode, *_key in self._lines():
@@ -82,19 +89,22 @@ class Handover:
     def _can_be_lent(self, one: os.stat_result) -> bool:
         """What is closed to the group is lent only where that is Apache's: Apache would serve it."""
         guarded = one.st_mode & stat.S_IRGRP or self._owner.gid == HTTPD_GID
-        return bool(guarded) and _is_usual(one) and one.st_uid in self._former - {self._owner.uid}
+        return bool(guarded) and _is_usual(one)
 
     def _inherited(self, one: os.stat_result) -> int:
         return self._owner.mode & stat.S_ISGID if stat.S_ISDIR(one.st_mode) else 0
 
-    def _walk_past_lent(self, top: int, until: float = math.inf) -> Walk:
-        """It takes only the listings of folders to tell what is lent."""
-        lent = {key for _inode, _mode, *keys in self._lines() for key in keys}
-        for inner, entry in walk(top):
-            if time.monotonic() > until:
-                return
+    def _walk_past_lent(self, top: int) -> Walk:
+        """A folder with two links has no folders in it, and needs no listing if it is unchanged."""
+        since = self._since()
+        lent = {key for _inode, _mode, *keys in self._lines() for key in keys} if self._mounted else set()
+        for inner, entry in walk(top, lambda folder: folder.st_nlink != 2 or folder.st_ctime >= since):
             if _key(entry) not in lent:
                 yield inner, entry
+
+    def _since(self) -> float:
+        """All that was made before this time is lent."""
+        return float(self._mark.read_text()) if self._mark.exists() else 0
 
     def _lines(self) -> Iterator[list[str]]:
         with suppress(FileNotFoundError), self._journal.open(encoding="ascii") as journal:

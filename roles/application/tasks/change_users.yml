@@ -22,6 +22,16 @@
       lvs.ha_web.application_user:
         step: copy
 
+    - name: Open what was made in the shares meanwhile
+      ansible.builtin.import_tasks: hand_over.yml
+      vars:
+        __application_step: lend
+
+    - name: Copy the sessions that have changed meanwhile
+      lvs.ha_web.application_user:
+        step: copy
+      register: __application_copied
+
     - name: Pause tasks and workers
       lvs.ha_web.application_user:
         step: pause
@@ -29,6 +39,8 @@
     - name: Hold requests, and reload Apache
       lvs.ha_web.application_user:
         step: hold
+        round_seconds: "{{ hostvars[__application_hosts[0]]['__application_handed'].results | sum(attribute='seconds')
+          + ansible_play_hosts | map('extract', hostvars, ['__application_copied', 'seconds']) | max }}"
       # The others answer health checks meanwhile.
       throttle: 1
 
@@ -46,7 +58,7 @@
       lvs.ha_web.application_user:
         step: open
 
-    - name: Copy the sessions for which there was no time
+    - name: Copy the sessions of requests that ended late
       lvs.ha_web.application_user:
         step: copy
 

@@ -11,4 +11,5 @@
     if inventory_hostname == __application_hosts[0] else [] }}"
   loop_control:
     label: "{{ item.1 | map(attribute='name') | join(', ') }}"
+  register: __application_handed
   any_errors_fatal: true

@@ -4,21 +4,19 @@
 
 from __future__ import annotations
 
-import math
 import os
 import stat
 import tempfile
+import time
 from collections.abc import Iterator
-from itertools import count
 from pathlib import Path
 from random import Random
-from types import SimpleNamespace
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.module_utils._application import session_files
 from ansible_collections.lvs.ha_web.plugins.module_utils._application.session_files import copy
 from ansible_collections.lvs.ha_web.plugins.module_utils._backup.shares import Owners
 from ansible_collections.lvs.ha_web.plugins.module_utils._owners import Owner
+from ansible_collections.lvs.ha_web.plugins.module_utils._shares import handover as module
 from ansible_collections.lvs.ha_web.plugins.module_utils._shares.handover import Handover
 from ansible_collections.lvs.ha_web.plugins.module_utils._users import HTTPD_GID, User, acting_as
 
@@ -43,8 +41,8 @@ def top() -> Iterator[Path]:
         yield share
 
 
-def handover(top: Path, owner: Owner = OWN) -> Handover:
-    return Handover(str(top), owner, [OLD.uid, NEW.uid], top.with_name("journal"))
+def handover(top: Path, owner: Owner = OWN, mounted: bool = False) -> Handover:
+    return Handover(str(top), owner, [OLD.uid, NEW.uid], top.with_name("journal"), mounted)
 
 
 def state(top: Path) -> dict[str, tuple[int, int, int]]:
@@ -95,7 +93,7 @@ def test_requests_wait_for_no_question_about_a_lent_file(top: Path, monkeypatch:
     monkeypatch.setattr(
         os, "stat", lambda name, **keys: ("dir_fd" in keys and asked.append(name)) or real(name, **keys)
     )
-    handover(top).give()
+    handover(top, mounted=True).give()
     assert sorted(asked) == ["0", "new"]
     assert all(may(NEW, one, "a") for one in (top / "month").iterdir())
     handover(top).settle()
@@ -103,7 +101,7 @@ def test_requests_wait_for_no_question_about_a_lent_file(top: Path, monkeypatch:
 
 
 @pytest.mark.parametrize("seed", range(20))
-def test_any_share_serves_both_users_though_no_time_is_left_while_requests_wait(top: Path, seed: int) -> None:
+def test_any_share_serves_the_former_user_and_then_the_new(top: Path, seed: int) -> None:
     random, folders = Random(seed), [top]
     with acting_as(OLD):
         for number in range(60):
@@ -120,13 +118,68 @@ def test_any_share_serves_both_users_though_no_time_is_left_while_requests_wait(
     handover(top).lend()
     assert all(may(OLD, one, "a") and not may(NEIGHBOUR, one) for one in files)
     assert not any(may(APACHE, one) for one in closed)
-    handover(top).give(until=0)
+    handover(top).give()
     assert all(may(NEW, one, "a") and not may(OLD, one) for one in (*files, *(one / "new" for one in folders)))
     handover(top).settle()
     after = state(top)
     assert {name: after[name] for name in before} == {
         name: (*OWN[:2], one[2] | stat.S_ISGID * (top / name).is_dir()) for name, one in before.items()
     }
+
+
+@pytest.fixture
+def tick(top: Path, monkeypatch: pytest.MonkeyPatch):
+    """Waits until the file system's coarse clock has passed the present."""
+    monkeypatch.setattr(module, "_CLOCKS_DIFFER_S", 0.02)
+
+    def wait():
+        later = time.time() + 0.02
+        while top.parent.touch() or top.parent.stat().st_ctime <= later:
+            pass
+
+    return wait
+
+
+def test_requests_wait_for_no_listing_of_a_former_month(top: Path, monkeypatch: pytest.MonkeyPatch, tick) -> None:
+    if (top / "month").stat().st_nlink != 2:
+        pytest.skip("this file system does not count the folders in a folder")
+    with acting_as(OLD):
+        (top / "year/former").mkdir(parents=True)
+    for _round in "ab":
+        handover(top).lend()
+        tick()
+    with acting_as(OLD):
+        (top / "month/new").touch()
+    listed, real = [], os.scandir
+    monkeypatch.setattr(os, "scandir", lambda one: listed.append(Path(f"/proc/self/fd/{one}").resolve()) or real(one))
+    handover(top).give()
+    assert sorted(listed) == [top, top / "month", top / "year"]
+
+
+@pytest.mark.parametrize("seed", range(30))
+def test_new_user_can_write_all_that_the_former_did_between_the_steps(top: Path, tick, seed: int) -> None:
+    random = Random(seed)
+    user, then, owner = (OLD, NEW, OWN) if seed % 3 else (NEW, OLD, USUAL)
+    handover(top, USUAL if owner == OWN else OWN).give()
+    for step, changes in (("lend", 40), ("lend", 3), ("give", 3)):
+        with acting_as(user):
+            for number in range(changes):
+                known = sorted(top.rglob("*"))
+                path = random.choice([top, *filter(Path.is_dir, known)]) / f"{len(known)}-{number}-{step}"
+                moved, kind = random.choice(known), random.randrange(4)
+                if kind == 0 and moved not in path.parents:
+                    moved.rename(path)
+                elif kind == 2 and moved.is_file():
+                    moved.unlink()
+                    moved.touch(0o644)
+                elif kind == 1:
+                    path.mkdir(0o755)
+                else:
+                    path.touch(random.choice([0o644] * 9 + [0o600, 0o4644]))
+        tick()
+        getattr(handover(top, owner), step)()
+        tick()
+    assert all(may(then, one / "new" if one.is_dir() else one, "a") for one in sorted(top.rglob("*")))
 
 
 @pytest.mark.parametrize(("user", "steps"), [(OLD, ["lend"]), (NEW, ["lend", "give"])])
@@ -138,7 +191,7 @@ def test_what_copies_the_mode_of_a_lent_folder_does_not_stay_open(top: Path, use
         (top / "month/day").chmod((top / "month").stat().st_mode & 0o777)
         (top / "month/day/picture").touch()
         (top / "month/day/picture").chmod((top / "month").stat().st_mode & 0o666)
-    handover(top).give(until=0)
+    handover(top).give()
     handover(top).settle()
     assert [state(top)[name] for name in ("month/day", "month/day/picture")] == [(*OWN[:2], x) for x in (0o2755, 0o644)]
 
@@ -146,7 +199,7 @@ def test_what_copies_the_mode_of_a_lent_folder_does_not_stay_open(top: Path, use
 def test_share_that_cannot_be_lent_is_given_whole_while_requests_wait(top: Path) -> None:
     top.chmod(0o755)
     handover(top).lend()
-    handover(top).give(until=0)
+    handover(top).give()
     assert all(may(NEW, top / name, "a") for name in (*MODES, "month/new"))
 
 
@@ -180,33 +233,31 @@ def test_sessions_are_copied_and_newer_ones_stay(top: Path) -> None:
     assert (state(target)["sess_a"], (target / "sess_a").stat().st_mtime) == ((*NEW[:2], 0o600), 1000)
 
 
-def test_a_later_copy_of_sessions_takes_the_likeliest_changes_first(top: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_later_copy_of_sessions_takes_every_change(top: Path) -> None:
     target, journal = top.with_name("sessions"), top.with_name("journal")
     target.mkdir(0o700)
     os.chown(target, *NEW[:2])
 
     def write(text, **times):
         with acting_as(OLD):
-            for name, time in times.items():
+            for name, when in times.items():
                 (top / f"sess_{name}").write_text(text)
-                os.utime(top / f"sess_{name}", (time, time))
+                os.utime(top / f"sess_{name}", (when, when))
 
-    def copied(until):
-        copy(str(top), str(target), NEW, journal, until)
+    def copied():
+        copy(str(top), str(target), NEW, journal)
         return {one.name.removeprefix("sess_"): one.read_text() for one in target.iterdir()}
 
     write("old", idle=1, unchanged=2, ended=3, active=4)
-    assert len(copied(math.inf)) == 4
+    assert len(copied()) == 4
     write("new", idle=5, active=5, begun=5)
     (top / "sess_ended").unlink()
-    # Each session takes a second.
-    monkeypatch.setattr(session_files, "time", SimpleNamespace(monotonic=count(1).__next__))
-    assert copied(3) == {"begun": "new", "active": "new", "unchanged": "old", "idle": "old"}
+    assert copied() == {"begun": "new", "active": "new", "unchanged": "old", "idle": "new"}
     # The new user ends one, and keeps another that expires in the former folder.
     (target / "sess_unchanged").unlink()
     (target / "sess_active").touch()
     (top / "sess_active").unlink()
-    assert copied(math.inf) == {"begun": "new", "active": "new", "idle": "new"}
+    assert copied() == {"begun": "new", "active": "new", "idle": "new"}
     assert stat.S_IMODE(journal.stat().st_mode) == 0o600
 
 
