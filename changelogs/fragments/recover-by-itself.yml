@@ -17,3 +17,5 @@ bugfixes:
     ``Stale file handle``, and blocked updates.
   - A folder that several hosts have created in the same moment is healed, if the copies that lose hold no file.
   - A self-heal daemon of GlusterFS that had lost the PID file of a volume never served that volume again.
+  - A reload of PHP-FPM that took more than about six seconds, as it does while a long request runs, put the host into
+    quarantine. That cut the request off from database and shares, and could fail ``site``.

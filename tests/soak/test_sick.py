@@ -200,6 +200,20 @@ def test_sickness_of_all_takes_nobody_out(cluster):
 
 
 @on("own")
+def test_reload_of_php_that_waits_for_a_long_request_takes_nobody_out(cluster):
+    page, at = "/srv/applications/blog/current/long.php", now(cluster)
+    # The signal of the reload ends a sleep.
+    script = "<?php for ($end = time() + 20; time() < $end;) sleep(1); echo 'ended';"
+    said = cluster.run(
+        "host2",
+        f"echo {shlex.quote(script)} >{page}; (sleep 3; systemctl reload 'php*-fpm.service') & "
+        f"curl --silent --header 'Host: {SITE}' localhost/long.php; rm {page}",
+    )
+    wait_until_whole(cluster)
+    assert (said, quarantine.log(cluster, "host1", at)) == ("ended", [])
+
+
+@on("own")
 def test_second_sick_host_stays(cluster):
     with sick(cluster, "brick-disk-hangs", "host2"):
         wait_until_out(cluster, "brick-disk-hangs", "host2")

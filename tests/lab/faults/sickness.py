@@ -91,7 +91,7 @@ SICKNESSES = {
     "no-memory": Sickness(_EAT, "systemctl stop lab-memory", "out of memory"),
     "stalled": Sickness(_FREEZE.format(1), _FREEZE.format(0), "stand still"),
     "mount-hangs": Sickness(*_stopping("^/usr/sbin/glusterfs .*process-name fuse"), "its mount", ("web",)),
-    "php-hangs": Sickness(*_stopping("^php-fpm: pool (www|blog)"), "its PHP pool", ("web",)),
+    "php-hangs": Sickness(*_stopping("^php-fpm: pool (www|app-blog)"), "its PHP pool", ("web",)),
 }
 
 

@@ -50,6 +50,11 @@ def _activity(pool: str) -> list[object]:
     return found
 
 
+def _reloads() -> bool:
+    """Until the last request has ended and PHP-FPM has started anew, no pool takes another, and this has no workers."""
+    return not _activity("ha-web.health")
+
+
 class Pool:
     """It is sent an empty connection, which the next free worker closes."""
 
@@ -68,7 +73,7 @@ class Pool:
         }
         waits = self._waits()
         before, self._activity = self._activity, _activity(self._name) if waits else []
-        if not waits or now in self._accepted_at.values() or (before and before != self._activity):
+        if not waits or now in self._accepted_at.values() or (before and before != self._activity) or _reloads():
             self._moved_at = now
         stuck = sum(now - at > _STUCK_S for at in self._accepted_at.values())
         harms = not 0 < stuck < _MANY or sum(one[6] == "0" for one in own) >= _MANY
