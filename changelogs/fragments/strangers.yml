@@ -3,7 +3,7 @@ breaking_changes:
   - >-
     Each application has its own user and pool by default. Run ``site`` once, without tags or limit and with all web
     servers up, before any other playbook. That run changes the owner of every upload while the site serves, which
-    takes long with many of them. Requests wait only for the switch to the new users, at most 45 s. Until that switch
+    takes long with many of them. Requests wait only for the switch to the new users. Until that switch
     applications could read each other's secrets, and sessions that are open stay valid at all of them, so run
     ``renew_secrets`` afterwards if they do not trust each other. Write ``user: false`` for an application that must
     stay ``www-data``, for example because it writes to a folder outside its ``shared`` and ``local`` ones, or because
