@@ -37,6 +37,13 @@
         # systemd as in a machine of its own, and IPVS of the engine's kernel.
         privileged: true
         cgroupns_mode: private
+        # Until the top cgroup hands controllers down, `docker exec` joins it. That would keep systemd from all limits.
+        command:
+          - sh
+          - -c
+          - >-
+            (cd /sys/fs/cgroup && mkdir init.scope && for one in $(cat cgroup.procs);
+            do echo $one >init.scope/cgroup.procs; done; echo +memory +pids >cgroup.subtree_control); exec /sbin/init
         memory: "{{ lab_memory | default(omit) }}"
         tmpfs:
           - /run:exec
@@ -46,7 +53,7 @@
         networks: "{{ lab_interfaces | default([{'name': lab_name, 'ipv4_address': ha_web_address}]) }}"
         # No test asks WordPress' makers, whatever its inventory says. A node that exists is not made anew for that.
         etc_hosts: {api.wordpress.org: 127.0.0.1}
-        comparisons: {etc_hosts: ignore}
+        comparisons: {etc_hosts: ignore, command: ignore}
         env:
           container: docker
         labels:
