@@ -68,7 +68,7 @@ def _stopping(processes: str) -> tuple[str, str]:
 _EAT = (
     "systemd-run --quiet --collect --unit=lab-memory --property=OOMScoreAdjust=-1000"
     f" --property=RuntimeDirectory=lab-memory python3 -c {shlex.quote((IN_NODES / 'eat_memory.py').read_text())} 32"
-    " && timeout 120 sh -c 'until test -e /run/lab-memory/eaten; do sleep 0.2; done'"
+    " && timeout 240 sh -c 'until test -e /run/lab-memory/eaten; do sleep 0.2; done'"
 )
 _FREEZE = "echo {} >/sys/fs/cgroup/system.slice/cgroup.freeze"
 DISKS = {
