@@ -214,7 +214,8 @@ def test_a_restart_loop_is_a_fault_and_fails_site(site):
     cluster.run("host3", f"mkdir -p {folder}; printf '{broken}' >{folder}/broken.conf; systemctl daemon-reload")
     try:
         cluster.run("host3", "systemctl restart ha-web-sites")
-        status.wait_until(cluster, "host1", "the loop", lambda seen: "unit_restarting" in str(seen["faults"]))
+        # The exporter counts restarts once a minute.
+        status.wait_until(cluster, "host1", "the loop", lambda seen: "unit_restarting" in str(seen["faults"]), 120)
         assert "ha-web-sites ends and is started again" in site.refused("site", "--tags=status")
     finally:
         cluster.run("host3", f"rm -r {folder}; systemctl daemon-reload")

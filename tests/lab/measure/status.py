@@ -14,7 +14,9 @@ from ..report import LabError, wait_for
 Status = dict[str, Any]
 
 
-def wait_until(cluster: Cluster, node: str, what: str, condition: Callable[[Status], object]) -> Status:
+def wait_until(
+    cluster: Cluster, node: str, what: str, condition: Callable[[Status], object], seconds: float = 60
+) -> Status:
     """Return the first that meets the condition. All nodes report on one processor, so they get more time."""
     seen: Status = {}
 
@@ -23,7 +25,7 @@ def wait_until(cluster: Cluster, node: str, what: str, condition: Callable[[Stat
         return condition(seen)
 
     try:
-        wait_for(what, met, 60, every=2)
+        wait_for(what, met, seconds, every=2)
     except LabError as error:
         raise LabError(f"{error}\n{seen.get('text', '')}") from None
     return seen

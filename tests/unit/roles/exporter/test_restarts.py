@@ -68,6 +68,17 @@ def test_a_loop_is_reported_without_a_gap(patterns):
         assert all(looping for now, looping in seen.items() if now >= LOOP * (run + 1) + 60), run
 
 
+@pytest.mark.parametrize("run", [1, 3000])
+def test_a_report_takes_the_loops_from_the_exporter_and_asks_for_no_counts(run):
+    systemd, asked = Systemd(run), []
+    exporter = Units([systemd.name], systemd)
+    for systemd.now in range(0, 122, 2):
+        recent = exporter.metrics(systemd.now)
+    report = Units([systemd.name], lambda verb, *more: asked.append(verb) or systemd(verb, *more))
+    assert report.metrics(systemd.now, 0, recent) == recent
+    assert (asked, "restarting" in recent.replace("ha_web_unit_restarting", "")) == (["list-units"], run == 1)
+
+
 @pytest.mark.parametrize(
     "systemd", [Systemd(1, LOOP - 1), Systemd(300), Systemd(1, name="ha-web-worker@shop:queue:1")], ids=str
 )

@@ -101,7 +101,8 @@ def _certificates() -> str:
 
 
 def report(settings: Settings) -> Iterator[str]:
-    yield Units(settings["units"]).metrics(time.monotonic(), grace_s=0)
+    recent = _textfile("disks", time.time() - 2 * disks.EVERY_S)
+    yield Units(settings["units"]).metrics(time.monotonic(), grace_s=0, recent=recent)
     yield disks.read_only() + clock.text()
     yield from _file_systems()
     yield _certificates()
