@@ -7,9 +7,10 @@
     __glusterfs_without: "{{ __glusterfs_plan.replaced }}"
   when: __glusterfs_leads and __glusterfs_plan.replaced | length > 0
 
-- name: Connect the hosts before a brick is replaced or added
+- name: Connect the hosts before a volume is created, or a brick is replaced or added
   ansible.builtin.include_tasks: peers.yml
   when: __glusterfs_plan.probing + __glusterfs_plan.replaced + __glusterfs_plan.growing != []
+    or (__glusterfs_plan.newcomers != [] and __glusterfs_plan.absent == [] and __glusterfs_plan.peer_ids | length > 1)
 
 - name: Add copies, one at a time
   ansible.builtin.include_tasks: grow.yml

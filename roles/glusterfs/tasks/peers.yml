@@ -30,4 +30,4 @@
         that: __glusterfs_connected
         fail_msg: >-
           {{ inventory_hostname }} is not connected to both other hosts of replicated storage, or has rejected one. No
-          brick was replaced. See "gluster peer status" there, restart glusterd on all three hosts, and run this again.
+          volume was changed. See "gluster peer status" there, restart glusterd on all three hosts, and run this again.
