@@ -48,6 +48,9 @@
 - name: Deploy the database
   ansible.builtin.import_playbook: database/deploy.yml
   vars: *prepared
+- name: Restart an outdated quarantine service
+  ansible.builtin.import_playbook: quarantine/restart.yml
+  vars: *prepared
 - name: Deploy real servers
   ansible.builtin.import_playbook: web.yml
   vars: *prepared

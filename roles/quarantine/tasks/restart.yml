@@ -1,0 +1,11 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-FileCopyrightText: The lvs.ha_web authors
+---
+- name: Install the command ha-web
+  ansible.builtin.import_role:
+    name: lvs.ha_web.node
+
+- name: Restart the quarantine service if it runs an older program
+  lvs.ha_web.ensure:
+    role: "{{ __quarantine_role }}"
+    steps: "{{ __quarantine_steps | selectattr('program', 'defined') }}"
