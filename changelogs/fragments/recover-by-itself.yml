@@ -20,4 +20,5 @@ bugfixes:
   - A reload of PHP-FPM that took more than about six seconds, as it does while a long request runs, put the host into
     quarantine. That cut the request off from database and shares, and could fail ``site``.
   - On Debian 13 the quarantine service had no priority, so a host could be taken out for mere overload.
-  - The first ``site`` could fail with "not in 'Peer in Cluster' state", as it made volumes while the hosts still connected.
+  - The first ``site`` could fail with "not in 'Peer in Cluster' state", as it made volumes while the hosts still
+    connected.
