@@ -4,8 +4,11 @@
 
 from __future__ import annotations
 
+import urllib.error
+import urllib.request
 from collections.abc import Mapping
-from contextlib import closing
+from functools import partial
+from types import SimpleNamespace
 from typing import Any
 
 from ..election import NOBODY, STRANGER
@@ -13,6 +16,22 @@ from .base import ApiError, Provider, refusal, whole
 
 # EC2 has its own idea of HTTP's statuses.
 _STATUSES = {"RequestLimitExceeded": 429, "InvalidAddress.NotFound": 404}
+
+
+def _send(request: Any, **_event: object) -> Any:
+    """In the place of the SDK, which would read without a limit."""
+    from botocore.awsrequest import AWSResponse  # noqa: PLC0415
+
+    own = urllib.request.Request(request.url, request.body.encode())
+    for name, value in request.headers.items():
+        own.add_unredirected_header(name, value)
+    try:
+        answer = urllib.request.urlopen(own)
+    except urllib.error.HTTPError as error:
+        answer = error
+    with answer:
+        body = whole(iter(partial(answer.read, 1 << 16), b""))
+    return AWSResponse(request.url, answer.status, answer.headers, SimpleNamespace(stream=lambda: [body]))
 
 
 class Api(Provider):
@@ -25,17 +44,9 @@ class Api(Provider):
         session = boto3.Session(self.api["access_key"], self.api["secret_key"], region_name=self.api["region"])
         config = Config(retries={"total_max_attempts": 1}, defaults_mode="legacy")
         self._client = session.client("ec2", endpoint_url=self.api.get("endpoint"), config=config)
-        self._client.meta.events.register("before-send", self._send)
+        self._client.meta.events.register("before-send", _send)
         self._allocation = ""
         self._interfaces: dict[str, str] = {}
-
-    def _send(self, request: Any, **_event: object) -> Any:
-        """In the place of the SDK, which would read without a limit."""
-        request.stream_output = True
-        answer = self._client._endpoint.http_session.send(request)
-        with closing(answer.raw):
-            answer._content = whole(answer.raw.stream())
-        return answer
 
     def _request(self, name: str, **arguments: object) -> Any:
         try:
