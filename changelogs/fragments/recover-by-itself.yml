@@ -22,3 +22,5 @@ bugfixes:
   - On Debian 13 the quarantine service had no priority, so a host could be taken out for mere overload.
   - The first ``site`` could fail with "not in 'Peer in Cluster' state", as it made volumes while the hosts still
     connected.
+  - A client of the database that was lost just before an answer kept its locks for a quarter of an hour, and so could
+    shut a visitor out of a session. They are now free after 15 s.

@@ -214,6 +214,36 @@ def test_reload_of_php_that_waits_for_a_long_request_takes_nobody_out(cluster):
 
 
 @on("own")
+def test_client_that_is_lost_before_an_answer_leaves_no_lock(cluster):
+    writer, vip = Database(cluster).wait_until_whole(), cluster.topology["database"]["vip"]
+    client, login = others(cluster, writer)[0], "lost@'%' IDENTIFIED BY 'lost'"
+    drop = f"chain in {{ type filter hook input priority -500; ip saddr {vip} tcp dport 999 drop; }}"
+    program = (
+        "import os, pymysql, socket\n"
+        "line = pymysql.connect(user='lost', password='lost', defer_connect=True)\n"
+        f"line.connect(socket.create_connection(('{vip}', 3306), source_address=('', 999)))\n"
+        "line.query('DO GET_LOCK(\"lost\", 0)')\n"
+        f"os.system('nft \"table ip lab {{ {drop}; }}\"')\n"
+        "line.query('DO SLEEP(1)')"
+    )
+
+    def is_free():
+        return Database(cluster).sql(writer, "SELECT IS_FREE_LOCK('lost')") == [["1"]]
+
+    Database(cluster).sql(writer, f"CREATE OR REPLACE USER {login}")
+    try:
+        cluster.run(client, f"systemd-run --quiet --collect --unit=lab-lost python3 -c {shlex.quote(program)}")
+        wait_for("the lock", lambda: not is_free(), 30)
+        at = now(cluster)
+        wait_for("its end", is_free, 30, every=1)
+        print(f"free after {now(cluster) - at:.0f} s")
+        assert ":999, which has not" in cluster.run(writer, "journalctl --unit=ha-web-database-watcher --lines=9")
+    finally:
+        cluster.run(client, "systemctl stop lab-lost; nft delete table ip lab; true")
+        Database(cluster).sql(writer, "DROP USER lost@'%'")
+
+
+@on("own")
 def test_second_sick_host_stays(cluster):
     with sick(cluster, "brick-disk-hangs", "host2"):
         wait_until_out(cluster, "brick-disk-hangs", "host2")

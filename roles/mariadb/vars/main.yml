@@ -3,7 +3,7 @@
 ---
 __mariadb_steps:
   install:
-    - apt: {name: [mariadb-server, mariadb-backup, nftables, python3-pymysql, zstd]}
+    - apt: {name: [iproute2, mariadb-server, mariadb-backup, nftables, python3-pymysql, zstd]}
     # They would answer for a member that waits, which the others then wait for. A server that runs keeps its sockets.
     - systemd_service: {name: "{item}", state: stopped, masked: true}
       each: "{{ __mariadb_sockets }}"

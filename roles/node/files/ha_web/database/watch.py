@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 """Tells keepalived whether this member may be the writer: ha-web database-watcher MEMBER.JSON
 
-It also ends the clients' connections when the VIP has left, ends a server that has a full disk or must join anew,
-has new tables converted to InnoDB, and writes the figures for the monitor.
+It also ends the clients' connections when the VIP has left or a client is lost, ends a server that has a full disk or
+must join anew, has new tables converted to InnoDB, and writes the figures for the monitor.
 It asks five times a second, so it starts no process for that.
 """
 
@@ -24,6 +24,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._galera.sql import Serv
 from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import gauge
 
 from ..systemd import Notifier
+from . import lost_clients
 from .converter import Converter
 from .member import Config, free_mib, is_full, read_config, serves, status
 from .vip import holds, usable_as_source
@@ -33,7 +34,7 @@ _FINISH_S = 2
 _RELEASE_S = 2
 _STANDBY_S = 60
 _DISCONNECTED_S = 10
-_FIGURES_S = 5
+_FIGURES_S = _CLIENTS_S = 5
 _MEANINGS = {
     "serving": "Whether the member has all data, and a majority.",
     "writer": "Whether it serves at the VIP.",
@@ -119,7 +120,7 @@ class Watcher:
         self._writer = False
         self._stopping = 0.0
         self._full_since = 0.0
-        self._connected_at = 0.0
+        self._connected_at = self._clients_due = 0.0
         self._abstains = self._served = self._lacked_room = False
         self._figures: tuple[object, float] = (None, 0.0)
         self._converter = Converter(Server((*Server.local(config["socket"]).login, "--user=mysql")))
@@ -159,6 +160,9 @@ class Watcher:
         was_writer, self._writer = self._writer, bool(self._config["vip"]) and holds(self._config["vip"])
         if was_writer and not self._writer:
             self._disconnect_clients(connection)
+        if time.monotonic() > self._clients_due:
+            self._clients_due = time.monotonic() + _CLIENTS_S
+            lost_clients.end(connection)
         self._show(found)
         self._converter.follow(found, serves(found) and (self._writer or not self._config["vip"]))
 
