@@ -32,7 +32,7 @@
 - name: Open the firewalls
   ansible.builtin.import_playbook: open.yml
   vars: *prepared
-- name: Hold back a host from a snapshot
+- name: Prepare the quarantine, and hold back a host from a snapshot
   ansible.builtin.import_playbook: quarantine/open.yml
   vars: *prepared
 - name: Deploy the overlay
@@ -47,9 +47,6 @@
   vars: *prepared
 - name: Deploy the database
   ansible.builtin.import_playbook: database/deploy.yml
-  vars: *prepared
-- name: Restart an outdated quarantine service
-  ansible.builtin.import_playbook: quarantine/restart.yml
   vars: *prepared
 - name: Deploy real servers
   ansible.builtin.import_playbook: web.yml

@@ -12,6 +12,19 @@
         tasks_from: uninstall
         apply: {tags: [quarantine]}
 
+# The service of an older release may take the restarts of this run for a sickness. The settings follow in deploy.yml.
+- name: Program of the quarantine
+  hosts: "{{ ['ha_web_with_quarantine'] | select('in', groups) }}"
+  gather_facts: false
+  tags: [quarantine]
+  tasks:
+    - name: Bring a deployed quarantine service up to date
+      ansible.builtin.include_role:
+        name: lvs.ha_web.quarantine
+        tasks_from: restart
+        apply: {tags: [quarantine]}
+      when: "'quarantine' in ha_web_traces.stdout_lines"
+
 - name: Prepare the update of a web server from a snapshot
   hosts: "{{ ['ha_web_restored', '&web'] if 'ha_web_restored' in groups and not ansible_check_mode else [] }}"
   gather_facts: false

@@ -5,7 +5,7 @@
   ansible.builtin.import_role:
     name: lvs.ha_web.node
 
-- name: Restart the quarantine service if it runs an older program
+- name: Restart the quarantine service if its program or unit is outdated
   lvs.ha_web.ensure:
     role: "{{ __quarantine_role }}"
-    steps: "{{ __quarantine_steps | selectattr('program', 'defined') }}"
+    steps: "{{ __quarantine_steps | rejectattr('copy', 'defined') }}"
