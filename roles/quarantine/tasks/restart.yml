@@ -8,4 +8,4 @@
 - name: Restart the quarantine service if its program or unit is outdated
   lvs.ha_web.ensure:
     role: "{{ __quarantine_role }}"
-    steps: "{{ __quarantine_steps | rejectattr('copy', 'defined') }}"
+    steps: "{{ __quarantine_steps | reject('contains', 'copy') }}"
