@@ -24,3 +24,6 @@ bugfixes:
   - >-
     Where the disks of all members fill at once, the database keeps its quorum, and all members return when there is
     room. It no longer needs ``database_recover``.
+  - >-
+    The database returns by itself when MariaDB has crashed on all members. For that ``stack_trace`` is off, so the log
+    no longer has a backtrace.

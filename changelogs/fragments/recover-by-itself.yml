@@ -22,5 +22,10 @@ bugfixes:
   - On Debian 13 the quarantine service had no priority, so a host could be taken out for mere overload.
   - The first ``site`` could fail with "not in 'Peer in Cluster' state", as it made volumes while the hosts still
     connected.
+  - The watcher of a member ended if it met a statement with binary data, such as a session's, as the writer changed.
+    Clients of a writer whose watcher had ended waited for their answers until their own timeout.
   - A client of the database that was lost just before an answer kept its locks for a quarter of an hour, and so could
     shut a visitor out of a session. They are now free after 15 s.
+  - The playbook ``status`` failed where a busy host took more than 10 s to report. It now waits 30 s.
+  - While the CA was out of reach, each round of ``ha-web-acme`` started two programs for each due name and each other
+    server. It now starts none for a server that has the same certificate.

@@ -19,10 +19,10 @@ def path(scenario: str = "") -> Path:
     return FOLDER / (scenario or Path(os.environ.get("MOLECULE_SCENARIO_DIRECTORY", "without-molecule")).name)
 
 
-def record(headline: str, *details: str) -> None:
-    """Add a failure to the file of the running scenario."""
+def record(headline: str, *details: str, scenario: str = "") -> None:
+    """Add a failure to the file of a scenario, by default of the running one."""
     FOLDER.mkdir(parents=True, exist_ok=True)
-    with path().open("a", encoding="utf-8") as file:
+    with path(scenario).open("a", encoding="utf-8") as file:
         print(_MARK + " ".join(headline.split())[:_HEADLINE], *details, sep="\n", file=file)
 
 

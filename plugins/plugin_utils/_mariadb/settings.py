@@ -80,6 +80,8 @@ def settings(
         "tcp_keepalive_probes": "4",
         # A session that turned it off alone would create a wide table that the others refuse, and be voted out.
         "innodb_strict_mode": "OFF",
+        # A client that connects while a crash is reported begins a shutdown, which forgets who was in the cluster.
+        "stack_trace": "OFF",
         "character_set_server": "utf8mb4",
         "collation_server": "utf8mb4_general_ci",
         # Since 11.5 a table would get another collation than on older members.

@@ -65,7 +65,7 @@
           - -ec
           - |
             cd {{ __mariadb_paths.data }}
-            rm --force gvwstate.dat {{ 'grastate.dat' if __mariadb_recovery.new_identity else '' }}
+            rm --force gvwstate.dat gvwstate.dat.kept {{ 'grastate.dat' if __mariadb_recovery.new_identity else '' }}
             test ! -e grastate.dat || sed --in-place 's/^safe_to_bootstrap:.*/safe_to_bootstrap: 1/' grastate.dat
             touch {{ __mariadb_paths.bootstrap }}
       changed_when: true

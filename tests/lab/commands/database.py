@@ -5,12 +5,13 @@
 from __future__ import annotations
 
 import os
+import re
 import tempfile
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
-from .. import chroot
+from .. import chroot, failures
 from ..report import say
 from ..settings import RELEASES
 
@@ -24,11 +25,13 @@ _WITH_DAEMONS = [
     "tests/unit/roles/test_mail_refusals.py",
 ]
 _DAEMONS = ("postfix", "libsasl2-modules", "rclone")
+_TARGET = "database-test"
 
 
 def run(arguments: Sequence[str]) -> int:
     """Run the tests, with more ``arguments`` for pytest; return pytest's exit code."""
     say(f"Debian {' and '.join(RELEASES)}, beside each other; each is shown when it has ended")
+    failures.path(_TARGET).unlink(missing_ok=True)
     with ThreadPoolExecutor() as beside:
         return max(beside.map(partial(_run, arguments), RELEASES))
 
@@ -38,8 +41,12 @@ def _run(arguments: Sequence[str], release: str) -> int:
     paths = " ".join(["tests/database", *_NEWER_RESTIC * (release != "bookworm"), *_WITH_DAEMONS * first])
     pytest = ["python3", "-m", "pytest", f"--override-ini=testpaths={paths}", *arguments]
     with tempfile.TemporaryFile() as output:
-        command = ["env", f"SEEDS={os.environ.get('SEEDS', '')}", *pytest]
+        # With CI, pytest does not cut the reasons in its summary.
+        command = ["env", "CI=1", f"SEEDS={os.environ.get('SEEDS', '')}", *pytest]
         code = chroot.run(release, command, output, _DAEMONS * first)
         output.seek(0)
-        say(f"Debian {release}\n{output.read().decode(errors='replace')}")
+        said = output.read().decode(errors="replace")
+    say(f"Debian {release}\n{said}")
+    for failure in re.findall(r"^(?:FAILED|ERROR) (tests/.*)", said, re.MULTILINE):
+        failures.record(f"Debian {release}: {failure}", scenario=_TARGET)
     return code

@@ -13,6 +13,9 @@ import pymysql
 
 Config = dict[str, Any]
 
+# Galera's note of the cluster's members, which it removes at a shutdown, and our second name for that file.
+VIEW, KEPT_VIEW = "gvwstate.dat", "gvwstate.dat.kept"
+
 _GROWTH_MIB = 64
 _QUESTIONS = (
     "SHOW GLOBAL STATUS WHERE Variable_name IN ('wsrep_ready', 'wsrep_cluster_status', 'wsrep_cluster_size',"

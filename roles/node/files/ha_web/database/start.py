@@ -23,7 +23,7 @@ from typing import NamedTuple
 import pymysql
 from ansible_collections.lvs.ha_web.plugins.module_utils._quarantine import standing
 
-from .member import Config, free_mib, is_full, read_config, serves, status
+from .member import KEPT_VIEW, VIEW, Config, free_mib, is_full, read_config, serves, status
 
 SERVER = "/usr/sbin/mariadbd"
 FOUND = "--wsrep-new-cluster"
@@ -76,7 +76,7 @@ def read_state(data: Path, ask_innodb: Callable[[], str] = cluster_in_innodb) ->
     if not values.get("uuid", "").strip("0-"):
         return State(former_cluster=ask_innodb())
     last = values.get("safe_to_bootstrap") == "1"
-    return State(values["uuid"], values.get("seqno") != "-1", last, (data / "gvwstate.dat").exists())
+    return State(values["uuid"], values.get("seqno") != "-1", last, (data / VIEW).exists())
 
 
 def release(text: str) -> tuple[int, ...]:
@@ -162,7 +162,7 @@ def forget_cluster(data: Path) -> None:
     """A cluster serves without this member, so it is not the last of any. It must never found one from that mark."""
     saved = data / "grastate.dat"
     saved.write_text(saved.read_text("utf-8").replace("safe_to_bootstrap: 1", "safe_to_bootstrap: 0"), "utf-8")
-    (data / "gvwstate.dat").unlink(missing_ok=True)
+    (data / VIEW).unlink(missing_ok=True)
 
 
 def decide(config: Config, state: State, version: tuple[int, ...]) -> list[str] | Wait:
@@ -215,10 +215,12 @@ def stay_stoppable(path: str) -> None:
 def main(path: str, *more: str) -> None:
     # With our environment it would report to systemd.
     version = release(subprocess.check_output([SERVER, "--version"], text=True, env={}))
-    said = None
+    data, said = Path(read_config(path)["data"]), None
+    with suppress(FileNotFoundError):
+        (data / KEPT_VIEW).replace(data / VIEW)
     while True:
         config = read_config(path)
-        state = read_state(Path(config["data"]))
+        state = read_state(data)
         options = decide(config, state, version)
         if not isinstance(options, Wait):
             break

@@ -24,9 +24,9 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._galera.sql import Serv
 from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import gauge
 
 from ..systemd import Notifier
-from . import lost_clients
+from . import clients
 from .converter import Converter
-from .member import Config, free_mib, is_full, read_config, serves, status
+from .member import KEPT_VIEW, VIEW, Config, free_mib, is_full, read_config, serves, status
 from .vip import holds, usable_as_source
 
 _PAUSE_S = 0.2
@@ -93,13 +93,6 @@ def stalls_others(found: dict[str, str], spare_mib: int) -> bool:
     return spare_mib < 0 and serves(found) and int(found["cluster_size"]) >= 3
 
 
-def clients(connection: pymysql.Connection[Any]) -> list[int]:
-    """Return the numbers of the connections over TCP."""
-    with connection.cursor() as cursor:
-        cursor.execute("SHOW PROCESSLIST")
-        return [row[0] for row in cursor.fetchall() if ":" in row[2]]
-
-
 def abstains(connection: pymysql.Connection[Any]) -> bool:
     with connection.cursor() as cursor:
         cursor.execute("SELECT @@wsrep_provider_options LIKE '%pc.weight = 0;%'")
@@ -113,11 +106,19 @@ def kill(connection: pymysql.Connection[Any]) -> None:
         os.kill(int(Path(cursor.fetchall()[0][1]).read_text(encoding="utf-8")), signal.SIGKILL)
 
 
+def leave(connection: pymysql.Connection[Any], data: Path) -> None:
+    """The others may lack the room to note that. If they crash, they wait for this member, under its present UUID."""
+    with suppress(OSError):
+        (data / KEPT_VIEW).hardlink_to(data / VIEW)
+    connection.query("SHUTDOWN")
+
+
 class Watcher:
     def __init__(self, config: Config, systemd: Notifier) -> None:
         self._config, self._systemd = config, systemd
         self._reason: str | None = None
-        self._writer = False
+        # A watcher that was killed has cost the member its VIP, and has left the clients waiting.
+        self._writer = bool(config["vip"]) and clients.any_at(config["vip"])
         self._stopping = 0.0
         self._full_since = 0.0
         self._connected_at = self._clients_due = 0.0
@@ -133,6 +134,8 @@ class Watcher:
         while not self._stopping:
             try:
                 with pymysql.connect(unix_socket=self._config["socket"], user="mysql", read_timeout=3) as connection:
+                    # The list of clients quotes statements and names of users, which can be any bytes.
+                    connection.encoding = "latin-1"
                     self._connected_at, self._abstains = time.monotonic(), abstains(connection)
                     self._look(connection)
                     while not self._stopping or (self._writer and time.monotonic() < self._stopping + _RELEASE_S):
@@ -153,7 +156,7 @@ class Watcher:
         if action == "restart":
             kill(connection)
         elif action == "leave":
-            connection.query("SHUTDOWN")
+            leave(connection, Path(self._config["data"]))
         elif action:
             self._abstains, self._full_since = action == "abstain", 0.0
             connection.query(f"SET GLOBAL wsrep_provider_options = 'pc.weight={int(not self._abstains)}'")
@@ -162,7 +165,7 @@ class Watcher:
             self._disconnect_clients(connection)
         if time.monotonic() > self._clients_due:
             self._clients_due = time.monotonic() + _CLIENTS_S
-            lost_clients.end(connection)
+            clients.end_lost(connection)
         self._show(found)
         self._converter.follow(found, serves(found) and (self._writer or not self._config["vip"]))
 
@@ -206,7 +209,7 @@ class Watcher:
     def _let_clients_finish(self, connection: pymysql.Connection[Any]) -> None:
         self._hold_new_connections(_FINISH_S + _RELEASE_S)
         end = time.monotonic() + _FINISH_S
-        while clients(connection) and time.monotonic() < end:
+        while clients.connected(connection) and time.monotonic() < end:
             time.sleep(_PAUSE_S / 10)
         self._stopping = time.monotonic()
 
@@ -214,11 +217,9 @@ class Watcher:
         """Their open transactions and locks would stay until TCP gives up, and they would wait for their answers."""
         # For a moment the VIP is a local address again, and this host's own clients would come here.
         self._hold_new_connections(1)
-        with connection.cursor() as cursor, usable_as_source(self._config["vip"]):
-            for number in clients(connection):
-                # It may have ended, or be committing.
-                with suppress(pymysql.MySQLError):
-                    cursor.execute("KILL CONNECTION %s", (number,))
+        with usable_as_source(self._config["vip"]):
+            for client in clients.connected(connection):
+                clients.end(connection, client)
 
     def _show(self, found: dict[str, str]) -> None:
         """At once where the state has changed."""

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""Three members, started and watched by the nodes' programs. All their disks fill, and get room again."""
+"""Three members, started and watched by the nodes' programs. Programs crash, and all disks fill."""
 
 from __future__ import annotations
 
@@ -22,6 +22,7 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._galera import layout
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._fields import Problems
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._mariadb.settings import settings
 from ha_web.database.member import serves, status
+from ha_web.database.start import takes_connections
 from lab.report import wait_for
 
 HOME, VIP = Path("/tmp/disks"), "198.51.100.9"
@@ -189,8 +190,77 @@ def all_fall():
     overfill_until_gone(last, last)
 
 
+def all_crash():
+    """MariaDB's report of a crash begins a shutdown when a client connects, which forgets who was in the cluster."""
+    left = [*filter(votes, MEMBERS)]
+    threads = [ask(x, "SELECT tid FROM information_schema.processlist WHERE user = 'mysql'")[0][0] for x in left]
+    # Linux hands a signal for a process to the thread that is named.
+    for one in threads:
+        os.kill(one, signal.SIGABRT)
+    wait_for("their end", lambda: not sum(takes_connections(f"{HOME}/{x}/socket") for x in left), 30, every=0.01)
+    assert not [x for x in left if "(initiated by: unknown)" in (HOME / x / "log").read_text()]
+
+
+def both_crash():
+    pass_the_reserve()
+    all_crash()
+
+
+def watcher(name):
+    return int(subprocess.check_output(["pgrep", "--oldest", "--full", f"database-watcher {HOME}/{name}/"]))
+
+
+@contextmanager
+def waiting_client(writer, statement):
+    """On another member, by the VIP."""
+    client = ["ip", "netns", "exec", max(MEMBERS), "mariadb", "--no-defaults", f"--host={VIP}", "-um", "-pm"]
+    sh(f"ip -n {writer} address replace {VIP}/32 dev eth0")
+    with subprocess.Popen([*client, "--default-character-set=utf8mb4", "--execute", statement]) as process:
+        try:
+            asleep = "SELECT id FROM information_schema.processlist WHERE state = 'User sleep'"
+            wait_for("its statement", lambda: ask(writer, asleep), 30)
+            yield process
+        finally:
+            process.kill()
+            sh(f"ip -n {writer} address flush to {VIP}/32")
+            wait_for("its end", lambda: not ask(writer, asleep), 30)
+
+
 @pytest.mark.usefixtures("hosts")
-@pytest.mark.parametrize("accident", [writer_falls, all_fall])
+def test_watcher_outlives_a_statement_that_is_no_text():
+    writer = min(MEMBERS)
+    figures, before = HOME / writer / "figures", watcher(writer)
+    with waiting_client(writer, b"SELECT SLEEP(99), _binary'\xb7\x81\xff'"):
+        # It looks at its clients as often as it writes its figures.
+        due = figures.stat().st_mtime + 11
+        wait_for("two rounds", lambda: figures.stat().st_mtime > due, 30)
+    assert watcher(writer) == before
+
+
+@pytest.mark.usefixtures("hosts")
+def test_clients_learn_that_the_vip_has_left_with_a_killed_watcher():
+    writer = min(MEMBERS)
+    with waiting_client(writer, "SELECT SLEEP(99)") as client:
+        os.kill(watcher(writer), signal.SIGKILL)
+        sh(f"ip -n {writer} address delete {VIP}/32 dev eth0")
+        assert client.wait(30) == 1
+
+
+@pytest.mark.usefixtures("hosts")
+def test_connection_ends_whose_client_is_lost_before_its_answer():
+    writer, lost = min(MEMBERS), max(MEMBERS)
+    with waiting_client(writer, "SELECT SLEEP(5)"):
+        [[number]] = ask(writer, "SELECT id FROM information_schema.processlist WHERE state = 'User sleep'")
+        sh(f"ip -n {lost} route add blackhole {VIP}")
+        try:
+            wait_for("its end", lambda: number not in {one[0] for one in ask(writer, "SHOW PROCESSLIST")}, 30)
+        finally:
+            sh(f"ip -n {lost} route delete blackhole {VIP}")
+    assert f"Ending the connection of {MEMBERS[lost]}:" in (HOME / writer / "log").read_text()
+
+
+@pytest.mark.usefixtures("hosts")
+@pytest.mark.parametrize("accident", [writer_falls, all_fall, both_crash, all_crash])
 def test_cluster_gets_up_when_there_is_room_again(accident):
     confirmed = []
     ask(
@@ -206,7 +276,7 @@ def test_cluster_gets_up_when_there_is_room_again(accident):
         accident()
         for name in MEMBERS:
             (HOME / name / "data/gvwstate.dat.tmp").rmdir()
-            (HOME / name / "data/.full").unlink()
+            (HOME / name / "data/.full").unlink(missing_ok=True)
         wait_for("all members", lambda: [*map(votes, MEMBERS)] == [3] * 3, 240)
         before = len(confirmed)
         wait_for("more rows", lambda: len(confirmed) > before + 20, 60)
