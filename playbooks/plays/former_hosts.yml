@@ -42,6 +42,8 @@
           has nfs $records/nfs /etc/systemd/system/ha-web-storage.service
           has exporter $records/exporter /etc/systemd/system/prometheus-node-exporter.service.d/ha-web.conf
           has monitor $records/monitor /etc/ha-web-monitor
+          test -e $records/quarantine && systemctl --quiet is-active ha-web-quarantine \
+            && python3 -m json.tool /etc/ha-web/quarantine.json >/dev/null && echo restartable_quarantine
           apache=/etc/apache2/apache2.conf
           ! grep -qs /srv/applications/ $apache || grep -q HA_WEB_TOP_GUARDS $apache || echo ignores_htaccess
       register: ha_web_traces

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import re
 import shlex
+from contextlib import contextmanager
 
 import pytest
 from lab import dashboard_packages
@@ -32,14 +33,15 @@ CACHE = "<?php echo apcu_store('secret', 1) ? 'open' : 'closed';"
 PHOTO = """php -d memory_limit=1G -r '$photo = imagecreatetruecolor(8000, 6000);
     imagefilledellipse($photo, 4000, 3000, 5000, 4000, 0x3366cc); imagejpeg($photo, "/root/photo.jpg");'"""
 SESSIONS = "/etc/ha-web-php-sessions"
+QUARANTINE = "/etc/ha-web/quarantine.json"
 KILLED = "cat /sys/fs/cgroup/system.slice/{}.service/memory.events"
 
 
-@pytest.fixture(scope="module")
-def site(tmp_path_factory):
-    made, shop = VisitedSite("defaults"), tmp_path_factory.mktemp("shop")
+@contextmanager
+def former_release(shop, **variables):
+    made = VisitedSite("defaults")
     del made.groups["outside"]["hosts"]["plain"], made.blog["sessions"]
-    made.variables["ha_web_firewall"] = False
+    made.variables |= {"ha_web_firewall": False, **variables}
     pages = {"index": "shop", "count": (IN_NODES / "count.php").read_text(), "greedy": GREEDY, "hoard": HOARD}
     for name, text in pages.items():
         (shop / f"{name}.php").write_text(text)
@@ -50,6 +52,12 @@ def site(tmp_path_factory):
     with made.nodes():
         made.deploy("0.6.0")
         wait_until_whole(made.cluster)
+        yield made
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory):
+    with former_release(tmp_path_factory.mktemp("shop")) as made:
         yield made
 
 
@@ -80,8 +88,7 @@ def succeeds(cluster, user, command):
     )
 
 
-@pytest.mark.step
-def test_upgrade_fails_no_request_and_loses_nothing(site):
+def upgrade_without_a_failed_request_or_a_loss(site):
     cluster, database, storage = site.cluster, Database(site.cluster), Storage(site.cluster)
     database.sql(database.holders()[0], SUBSCRIBERS)
     session = new_session(cluster, SHOP)
@@ -89,12 +96,25 @@ def test_upgrade_fails_no_request_and_loses_nothing(site):
     with People(cluster, people.first_upload(cluster, BLOG), HABITS) as users:
         site.run()
     print(f"{len(users.requests)} requests, the longest {max(one.end - one.at for one in users.requests):.1f} s")
+    # systemd hides a daemon's crash by restarting it.
+    assert [cluster.run(host, "journalctl --quiet --grep '^Traceback'; true") for host in cluster.web] == [""] * 3
     storage.wait_until_whole()
     assert users.failed() + users.losses({host: storage.digests(host, UPLOADS) for host in storage.hosts}, ()) == []
     assert subscribers(cluster) == [2, 2, 2]
     assert [count(cluster, SHOP, session, host) for host in cluster.web] == ["2", "3", "4"]
     status.wait_until(cluster, "host1", "no fault", lambda seen: not seen["faults"])
     assert "No finding." in site.run("audit")
+
+
+# Before the fixture `site`, whose nodes have the same names.
+def test_upgrade_keeps_sessions_that_were_in_the_database(tmp_path):
+    with former_release(tmp_path, php_sessions={"store": "database"}) as made:
+        upgrade_without_a_failed_request_or_a_loss(made)
+
+
+@pytest.mark.step
+def test_upgrade_fails_no_request_and_loses_nothing(site):
+    upgrade_without_a_failed_request_or_a_loss(site)
 
 
 def test_sessions_are_on_every_host_and_of_one_application(site):
@@ -131,6 +151,19 @@ def test_a_share_with_the_wrong_owner_is_a_finding_and_is_repaired(site):
     site.run()
     assert [succeeds(cluster, user, f"cat {paid}") for user in ("app-blog", "www-data")] == [True, False]
     assert ask(cluster, BLOG, "/wp-content/uploads/paid/book.pdf") == (200, "paid\n")
+
+
+def test_broken_settings_of_the_quarantine_are_repaired(site):
+    cluster, outdate = site.cluster, "echo >>/etc/systemd/system/ha-web-quarantine.service"
+    cluster.run("host1", outdate)
+    cluster.run("host2", f"{outdate}; echo [ >{QUARANTINE}")
+    cluster.run("host3", f"systemctl stop ha-web-quarantine; rm {QUARANTINE}")
+    for options in (["--check"], []):
+        said = site.run("site", "--tags=quarantine", *options)
+        early = said.partition("Restart the quarantine service if")[2].partition("PLAY [")[0]
+        assert re.findall(r"changed: \[(\w+)", early) == ["host1"]
+    wait_until_whole(cluster)
+    assert "No finding." in site.run("audit")
 
 
 def test_a_security_release_goes_live_by_itself_and_deploy_keeps_it(site, tmp_path):

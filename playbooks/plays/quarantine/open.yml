@@ -18,12 +18,12 @@
   gather_facts: false
   tags: [quarantine]
   tasks:
-    - name: Bring a deployed quarantine service up to date
+    - name: Bring a running quarantine service up to date
       ansible.builtin.include_role:
         name: lvs.ha_web.quarantine
         tasks_from: restart
         apply: {tags: [quarantine]}
-      when: "'quarantine' in ha_web_traces.stdout_lines"
+      when: "'restartable_quarantine' in ha_web_traces.stdout_lines"
 
 - name: Prepare the update of a web server from a snapshot
   hosts: "{{ ['ha_web_restored', '&web'] if 'ha_web_restored' in groups and not ansible_check_mode else [] }}"

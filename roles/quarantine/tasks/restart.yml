@@ -8,5 +8,5 @@
 - name: Restart the quarantine service if its program or unit is outdated
   lvs.ha_web.ensure:
     role: "{{ __quarantine_role }}"
-    # All but the settings, which may name hosts and tiers that are not yet deployed.
-    steps: "{{ __quarantine_steps | reject('contains', 'copy') }}"
+    # Not the settings, which may name hosts and tiers that are not yet deployed.
+    steps: "{{ __quarantine_service_steps }}"

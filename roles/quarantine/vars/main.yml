@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 ---
-__quarantine_steps:
+__quarantine_steps: "{{ __quarantine_settings_steps + __quarantine_service_steps }}"
+__quarantine_settings_steps:
   - apt: {name: [nftables]}
   - file: {path: /etc/ha-web, state: directory}
   - copy: {content: "{{ __quarantine_config.text }}", dest: /etc/ha-web/quarantine.json}
     restarts: ha-web-quarantine
+__quarantine_service_steps:
   - template: {src: quarantine.service.j2, dest: /etc/systemd/system/ha-web-quarantine.service}
     restarts: ha-web-quarantine
   - systemd_service: {name: ha-web-quarantine, state: started, enabled: true}
