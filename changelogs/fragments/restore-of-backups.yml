@@ -19,3 +19,4 @@ bugfixes:
   - >-
     A restore and ``database_import`` left the former data in caches. They now empty the page cache, OPcache and APCu,
     and run an application's new command ``flush``, which for WordPress empties the object cache.
+  - backup - on Debian 12 an error sometimes lacked the reason that ssh had given.

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import fcntl
 import json
 import os
 import re
@@ -49,6 +50,8 @@ _ADVICE = re.compile("Is there a repository|The repository (contains|is) damaged
 _NOISE = re.compile(r"(rclone: )?Warning: Permanently added|.* NOTICE: Config file|signal interrupt|github\.com/|\s|$")
 # What a server is asked to run in place of its forced command. So a key that could run anything works for nothing.
 _UNFORCED = "this-key-has-no-forced-command"
+# The variable that names the file of restic's errors.
+_ERRORS = "HA_WEB_ERRORS"
 _SSH = ("BatchMode=yes", "IdentitiesOnly=yes", "ConnectTimeout=20", "ServerAliveInterval=15", "LogLevel=ERROR")
 
 
@@ -114,9 +117,11 @@ class Restic:
         options = (*_SSH, f"UserKnownHostsFile={known}", f"StrictHostKeyChecking={check}")
         key = self.private_file("ssh_key", settings.ssh_key)
         words = ["ssh", "-F", "none", "-i", key, *(f"-o{one}" for one in options), *settings.ssh_server]
+        # restic 0.14 may end before it has passed on why ssh failed.
+        ssh = "sh " + self.private_file("ssh", f'exec {shlex.join(words)} "$@" 2>>"${{{_ERRORS}:-/dev/stderr}}"\n')
         if settings.append_only:
-            return {"rclone.program": shlex.join(words), "rclone.args": _UNFORCED}
-        return {"sftp.command": shlex.join([*words, "-s", "sftp"])}
+            return {"rclone.program": ssh, "rclone.args": _UNFORCED}
+        return {"sftp.command": f"{ssh} -s sftp"}
 
     def identity(self) -> str:
         """Open the repository, and return its ID."""
@@ -198,14 +203,15 @@ class Restic:
             raise of_copy()
         # In a session of its own: a task's whole process group gets SIGTERM, at which restic would leave its lock.
         command = ["nice", *through, "setpriv", "--pdeathsig=INT", *self.command, *arguments]
-        with tempfile.TemporaryFile(dir=self._private) as errors:
+        with tempfile.NamedTemporaryFile(dir=self._private) as errors:
+            fcntl.fcntl(errors, fcntl.F_SETFL, os.O_APPEND)
             given = feed or subprocess.DEVNULL
             with subprocess.Popen(
                 command,
                 stdin=given,
                 stdout=output,
                 stderr=errors,
-                env=self.environment,
+                env={**self.environment, _ERRORS: errors.name},
                 cwd="/",
                 start_new_session=True,
             ) as process:

@@ -41,6 +41,7 @@ def host(server):
         port = free.getsockname()[1]
     options = (f"ListenAddress=127.0.0.1:{port}", f"AuthorizedKeysFile={server.root}/authorized_keys", "StrictModes=no")
     more = (f"PidFile={server.root}/pid", "LogLevel=ERROR", "KexAlgorithms=curve25519-sha256")
+    more += ("Subsystem=sftp internal-sftp",)
     server.local = server.settings
     server.change(
         repository="ssh:test", append_only=True, ssh_key=key.read_text(), ssh_server=["-p", str(port), "127.0.0.1"]
@@ -85,6 +86,22 @@ def test_key_without_the_forced_command_is_refused(host):
     allow(host, "restrict")
     with pytest.raises(BackupError, match="lets ssh_key run any command"):
         host.back_up()
+
+
+def test_sftp_needs_no_forced_command(host):
+    allow(host, "restrict")
+    host.change(repository=f"sftp:test:{host.repository}", append_only=False)
+    host.back_up()
+    assert len(host.catalogue().backups) == 1
+
+
+@pytest.mark.parametrize("repository", ["ssh:test", "sftp:test:/repository"])
+def test_words_of_ssh_do_not_pass_through_restic(host, repository):
+    """restic puts the program's name before them, and may end before it has passed them on."""
+    (host.root / "authorized_keys").write_text("")
+    host.change(repository=repository, append_only=repository.startswith("ssh:"))
+    with opened(host.settings) as restic, pytest.raises(BackupError, match=r"fails: \w+@127.0.0.1: Permission denied"):
+        restic.once("cat", "config")
 
 
 def test_full_server_is_named(host):
