@@ -130,12 +130,13 @@ def test_another_ca_more_names_and_a_name_that_fails(site: Site) -> None:
     """The shop changes from its own certificate to ACME, and a wildcard is added."""
     site.long.point(ASTRAY, site.cluster.address("host1").rpartition(".")[0] + ".50")
     site.application["server_names"] = [WWW, ASTRAY, ADDED]
-    # With more names, turns of 20 s would take all of the nodes' one processor.
-    site.variables |= site.long.variables | {"acme_interval": 60}
+    # With more names, turns of 20 s would take all of the nodes' one processor, and checks would run out of time.
+    web = {"name": "web", "ports": [80, 443], "check": {"interval": 3, "timeout": 10}}
+    site.variables |= site.long.variables | {"acme_interval": 60, "ha_web_virtual_services": [web]}
     site.variables |= {"acme_dns_hook": HOOK, "acme_environment": {"DNS_CONTROL": site.long.dns_control}}
     site.variables["nginx_sites"] = [{"name": "shop", "server_names": [SHOP, "*.wild.example.test"], "tls": "acme"}]
     with visitors(site.cluster, SHOP) as visits:
-        said = site.run("site", "--diff", "--tags=nginx,apache")
+        said = site.run("site", "--diff", "--tags=nginx,apache,keepalived")
     assert f"WARNING: {ASTRAY} has no certificate. Its last order failed: the CA says:" in " ".join(said.split())
     assert not [secret for secret in ("PRIVATE KEY", EXTERNAL_ACCOUNT["key"]) if secret in said]
     assert served_by_all(site.cluster, SHOP, THREE) != visits[0].serial
@@ -175,7 +176,7 @@ def test_ca_that_is_down_takes_no_site_down_and_keeps_no_new_server_out(site: Si
     site.move("web", "host4")
     site.application["server_names"] = [WWW, ADDED]
     site.variables["acme_key_generation"] = 2
-    orders = site.long.orders()
+    orders = site.long.orders() + len([WWW, ADDED, SHOP, BELOW])
     with visitors(site.cluster, WWW) as visits:
         with site.long.down():
             assert "is out of reach" in site.run()
@@ -184,7 +185,9 @@ def test_ca_that_is_down_takes_no_site_down_and_keeps_no_new_server_out(site: Si
             assert len({one.serial for one in visits}) == 1
         site.is_well()
         wait_for("the new certificate on all", lambda: visits[0].serial not in shown(visits, WWW).values(), 240)
-    assert site.long.orders() - orders == len([WWW, ADDED, SHOP, BELOW])
+    # The names take turns.
+    wait_for("an order for each name", lambda: site.long.orders() >= orders, 240, every=5)
+    assert site.long.orders() == orders
     assert ASTRAY not in site.cluster.run("host2", "ls /var/lib/ha-web-acme/certificates")
 
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 import io
 import json
 import os
+import shutil
 import socket
 import ssl
 import threading
@@ -203,6 +204,16 @@ def test_only_a_fitting_certificate_of_a_peer_saves_the_order(server: Server, sh
         server.run("renew")
     assert (server.file(WWW).read_text() == text) is (shows == "renewed")
     assert server.lines("/orders") == ([] if shows == "renewed" else [WWW])
+
+
+def test_peers_with_the_same_certificate_cost_no_process(server: Server) -> None:
+    """While the CA is down, each run asks each peer for each name."""
+    own = server.has(WWW, begins=-80, ends=10)
+    server.program("openssl", f'#!/bin/sh\necho $1 >>$ROOT/started\nexec {shutil.which("openssl")} "$@"\n')
+    with peer(server.root, own) as port:
+        server.declare(WWW, port=port, peers=("127.0.0.1",) * 3)
+        server.run("fetch")
+    assert server.lines("/started") == ["x509"]
 
 
 def test_name_that_fails_holds_up_no_other_and_is_not_tried_again_at_once(server: Server) -> None:

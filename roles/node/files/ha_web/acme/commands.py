@@ -11,6 +11,7 @@ import os
 import sys
 import time
 from pathlib import Path
+from subprocess import SubprocessError
 
 from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import TEXTFILES, publish
 
@@ -147,6 +148,6 @@ def main(*given: str) -> int:
         if unknown := [name for name in arguments.names if name not in store.pairs]:
             parser.error(f"no site with tls: acme has the server name {unknown[0]}")
         return COMMANDS[arguments.command](store, arguments.names)
-    except (OSError, ValueError) as error:
+    except (OSError, ValueError, SubprocessError) as error:
         print(f"ha-web-acme: {error}", file=sys.stderr)
         return 2

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import re
+import socket
 import ssl
 import subprocess
 from collections.abc import Iterator
@@ -82,6 +83,22 @@ def signing_request(name: str, key: str) -> str:
     return openssl(
         "req", "-new", "-key", "/dev/stdin", "-subj", "/", "-addext", f"subjectAltName=DNS:{name}", given=key
     )
+
+
+def presents(address: str, port: int, host: str, pair: Pair) -> bool:
+    """Tell whether a server has this certificate. That needs no process, but does not give the chain."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    try:
+        with (
+            socket.create_connection((address, port), _HANDSHAKE_S) as plain,
+            context.wrap_socket(plain, server_hostname=host) as secured,
+        ):
+            return ssl.DER_cert_to_PEM_cert(secured.getpeercert(True) or b"") in pair.text
+    except TimeoutError as error:
+        raise SilentError from error
+    except OSError:
+        return False
 
 
 def presented(address: str, port: int, host: str) -> str:

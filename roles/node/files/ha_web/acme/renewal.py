@@ -61,7 +61,10 @@ class Renewal:
     def fetch(self, wanted: Wanted) -> None:
         """Take what the other servers present. Only who has the cluster's key can present a chain that fits it."""
         for place, address in list(self._peers.items()):
+            own = self._store.pairs[wanted.name]
             try:
+                if own and pairs.presents(address, wanted.port, wanted.host, own):
+                    continue
                 pair = pairs.join(pairs.presented(address, wanted.port, wanted.host), self._keys.server)
             except pairs.SilentError:
                 del self._peers[place]
