@@ -37,9 +37,10 @@
             that: status_hosts | length > 0
             fail_msg: No host that answers has the command ha-web. Check the connection, or run lvs.ha_web.site.
 
+        # Only a host that is up and slow takes that long.
         - name: Run ha-web status
           lvs.ha_web.sh:
-            cmd: /usr/local/bin/ha-web status --json --all --timeout 10
+            cmd: /usr/local/bin/ha-web status --json --all --timeout 30
           delegate_to: "{{ status_hosts[0] }}"
           ignore_unreachable: false
           register: status_read

@@ -30,8 +30,13 @@ def is_well(cluster):
 def test_status_is_what_the_hosts_have(cluster, tmp_path):
     writer = Database(cluster).wait_until_whole()
     is_well(cluster)
-    assert "No faults." in run(cluster, "status", node="host3", status_json=str(tmp_path / "status"))
-    seen = json.loads((tmp_path / "status").read_text())
+    try:
+        said = run(cluster, "status", node="host3", status_json=str(tmp_path / "status"))
+    finally:
+        # The playbook's error does not name them.
+        seen = json.loads((tmp_path / "status").read_text())
+        assert not seen["faults"], [one["text"] for one in seen["faults"]]
+    assert "No faults." in said
     release = cluster.run("host1", "basename $(readlink /srv/applications/blog/current)").strip()
     assert seen["host"] == "host3" and len(seen["text"].splitlines()) < 24
     assert seen["vips"][cluster.vip] == cluster.holders()
@@ -41,8 +46,11 @@ def test_status_is_what_the_hosts_have(cluster, tmp_path):
 
 
 def test_next_command_ends_the_fault(cluster):
+    def ejected(seen):
+        return seen["pool"]["web"]["host3"] != "up" and "no_report" not in [one["code"] for one in seen["faults"]]
+
     cluster.run("host3", "systemctl stop nginx")
-    seen = status.wait_until(cluster, "host1", "the ejection", lambda seen: seen["pool"]["web"]["host3"] != "up")
+    seen = status.wait_until(cluster, "host1", "the ejection", ejected)
     print(seen["text"])
     [fault] = [one for one in seen["faults"] if one["code"] == "unit_down"]
     cluster.run(fault["on"], fault["command"])
