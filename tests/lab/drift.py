@@ -30,7 +30,7 @@ def kept(node: str, do: str, undo: str, found: Sequence[tuple[str, str, str]] = 
     """
     pid = "/run/drift.pid"
     again = f"setsid sh -c 'echo $$ >{pid}; while sleep 0.2; do {do}; done' >/dev/null 2>&1 </dev/null &"
-    ended = f"group=$(cat {pid}); kill -- -$group; while kill -0 -- -$group 2>/dev/null; do sleep 0.05; done"
+    ended = f"while pkill --pgroup $(cat {pid}); do sleep 0.05; done"
     return Drift(node, f"{do}; {again}", f"{ended}; rm {pid}; {undo}", found)
 
 

@@ -25,15 +25,15 @@ APACHE = "/etc/apache2/apache2.conf"
 PROGRAM = "/usr/local/bin/ha-web"
 STRAY = "/usr/share/ha-web-monitor/page/js/stray.js"
 FPM = "$(ls -d /etc/php/*/fpm | tail -n 1)/php-fpm.conf"
-# Whatever a node has that an audit could change, but for what timers start on their own; columns are as wide as the
-# longest unit that is loaded at the moment.
+# Whatever a node has that an audit could change, but for what timers start on their own.
 STATE = r"""
 ipvsadm --save --numeric 2>/dev/null
 ip address | grep -v valid_lft; ip rule; ip route show table all
 sysctl --all --pattern 'net.ipv4.(conf|vs)' 2>/dev/null
 nft --stateless list ruleset
 systemctl list-units --all --plain --no-legend 'ha-web*' nginx.service apache2.service 'php*-fpm.service' \
-  keepalived.service | grep -v -e ha-web-certificates -e ha-web-htaccess -e ha-web-updates | tr --squeeze-repeats ' '
+  keepalived.service | awk '{print $1, $2, $3}' \
+  | grep -vwF "$(systemctl show --property=Triggers --value '*.timer' | grep .)"
 find /etc /usr/local /run/nginx.pid /var/lib/ha-web -printf '%p %T@ %C@ %m %s\n' 2>/dev/null | sort
 """
 

@@ -6,12 +6,14 @@ from __future__ import annotations
 
 import json
 import re
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
 from lab import playbook
 from lab.cluster import Cluster
+from lab.drift import KEEP
 from lab.report import wait_for
 from lab.settings import REPO
 
@@ -35,6 +37,14 @@ for number in range(60):
     print(number, flush=True)
     time.sleep(0.1)
 """
+
+
+@pytest.fixture
+def without_repairs(cluster: Cluster) -> Iterator[None]:
+    """They would hide a fault. And a chain that is listed while it is reloaded may show the policy accept."""
+    cluster.run(NODE, f"systemctl stop {KEEP}")
+    yield
+    cluster.run(NODE, f"systemctl start {KEEP}")
 
 
 def changed(cluster: Cluster, play: Path, *arguments: str, **variables: Any) -> int:
@@ -70,12 +80,14 @@ def test_what_somebody_changed_by_hand_is_put_right(cluster: Cluster, by_hand: s
     assert state == "enabled\nactive\n"
 
 
+@pytest.mark.usefixtures("without_repairs")
 def test_table_of_others_stays(cluster: Cluster) -> None:
     verbs = "systemctl reload ha-web-firewall; systemctl restart ha-web-firewall"
     left = cluster.run(NODE, f"nft add table inet somebody; {verbs}; nft list tables; nft delete table inet somebody")
     assert "table inet somebody" in left
 
 
+@pytest.mark.usefixtures("without_repairs")
 def test_distributions_service_does_not_leave_the_host_open(cluster: Cluster) -> None:
     """Its file begins with flush ruleset."""
     before = ruleset(cluster)
@@ -85,6 +97,7 @@ def test_distributions_service_does_not_leave_the_host_open(cluster: Cluster) ->
         assert ruleset(cluster) == before
 
 
+@pytest.mark.usefixtures("without_repairs")
 def test_tracked_connection_survives_reload_and_restart(cluster: Cluster) -> None:
     cluster.run(NODE, f"setsid timeout 30 python3 -c '{ECHO}' >/dev/null 2>&1 </dev/null &")
     wait_for("the listener", lambda: ":22 " in cluster.run(NODE, "ss -ltn"), 10)

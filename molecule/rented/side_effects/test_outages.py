@@ -6,7 +6,7 @@ from functools import partial
 
 import pytest
 from lab.faults import hosts
-from lab.measure.people import UPLOADS, People
+from lab.measure.people import LEISURELY, UPLOADS, People
 from lab.measure.storage import Storage
 from lab.provider import PUBLIC, Provider
 from lab.report import wait_for
@@ -41,7 +41,7 @@ CASES = [
 def test_fault(cluster, provider, upload, name, host):
     hosts.wait_until_whole(cluster)
     before, storage = len(provider.api(move_s=API_S)["moves"]), Storage(cluster)
-    with People(cluster, upload) as people:
+    with People(cluster, upload, LEISURELY) as people:
         result = hosts.inject(people, name, host, FAULTS)
         provider.wait_for_holder("host1")
     moves = [round(at - result.at, 1) for at, _to in provider.api()["moves"][before:]]
