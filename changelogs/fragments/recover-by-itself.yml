@@ -27,5 +27,4 @@ bugfixes:
   - A client of the database that was lost just before an answer kept its locks for a quarter of an hour, and so could
     shut a visitor out of a session. They are now free after 15 s.
   - The playbook ``status`` failed where a busy host took more than 10 s to report. It now waits 30 s.
-  - While the CA was out of reach, each round of ``ha-web-acme`` started two programs for each due name and each other
-    server. It now starts none for a server that has the same certificate.
+  - While the CA was out of reach, ``ha-web-acme`` kept a processor busy for seconds each minute.

@@ -57,6 +57,20 @@ def test_next_command_ends_the_fault(cluster):
     is_well(cluster)
 
 
+def test_restart_loop_is_found_without_an_exporter(cluster):
+    def found(seen):
+        return {one["on"] for one in seen["faults"] if one["code"] == "unit_restarting"} == set(hosts)
+
+    hosts = ("host1", "host2")
+    for host in hosts:
+        cluster.run(host, "systemd-run --unit=ha-web-loop -p Restart=always -p StartLimitIntervalSec=0 sleep 1")
+    try:
+        status.wait_until(cluster, "host3", "the loops", found)
+    finally:
+        for host in hosts:
+            cluster.run(host, "systemctl stop ha-web-loop")
+
+
 def test_stranger_gets_no_report(cluster):
     ask = f"timeout 3 bash -c 'cat </dev/tcp/{cluster.address('host1')}/8850' 2>/dev/null; true"
     assert cluster.run(cluster.client, ask) == ""

@@ -4,8 +4,6 @@
 
 from __future__ import annotations
 
-import uuid
-
 COPIES = 3
 MANAGEMENT_PORT = 24007
 # The first and the last. GlusterFS' own range is that of outgoing connections too, which no filter can tell apart.
@@ -23,8 +21,6 @@ SAVED_DIRECTORY = "/var/lib/glusterd.uninstalled"
 RUN = "/run/ha-web-glusterfs"
 STATUS = f"{RUN}/status.json"
 
-_PEERS = uuid.UUID("0b7d3c0e-51f6-4c52-8a47-3a3f6de6f0b1")
-
 
 def volume_of(share: str) -> str:
     """GlusterFS takes no dots."""
@@ -33,8 +29,3 @@ def volume_of(share: str) -> str:
 
 def local_copy(mount_point: str) -> str:
     return f"{LOCAL_READS}/{mount_point.replace('/', '%')}"
-
-
-def peer_id(address: str) -> str:
-    """A host that is installed anew is the same peer as before."""
-    return str(uuid.uuid5(_PEERS, address))

@@ -5,13 +5,20 @@
 from __future__ import annotations
 
 import shutil
+import uuid
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 
-from .layout import PREFIX, peer_id
+from .layout import PREFIX
 
 # That of Debian 12, so that such a host can join a pool of newer ones.
 _OPERATING_VERSION = 100000
+_PEERS = uuid.UUID("0b7d3c0e-51f6-4c52-8a47-3a3f6de6f0b1")
+
+
+def peer_id(address: str) -> str:
+    """A host that is installed anew is the same peer as before."""
+    return str(uuid.uuid5(_PEERS, address))
 
 
 def definitions(folder: Path) -> dict[str, str]:

@@ -9,7 +9,8 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from ...module_utils._glusterfs.layout import COPIES, PREFIX, peer_id, volume_of
+from ...module_utils._glusterfs.layout import COPIES, PREFIX, volume_of
+from ...module_utils._glusterfs.membership import peer_id
 from ...module_utils._problems import Problem, report
 from .._topology.declared.fields import names
 

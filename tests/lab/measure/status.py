@@ -10,6 +10,7 @@ from typing import Any
 
 from ..cluster import Cluster
 from ..report import LabError, wait_for
+from ..settings import WAIT_FACTOR
 
 Status = dict[str, Any]
 
@@ -19,9 +20,11 @@ def wait_until(
 ) -> Status:
     """Return the first that meets the condition. All nodes report on one processor, so they get more time."""
     seen: Status = {}
+    # A report that is given up runs on, and takes the processor from the next.
+    ask = f"ha-web status --json --all --timeout {10 * WAIT_FACTOR}; test $? -lt 2"
 
     def met() -> object:
-        seen.update(json.loads(cluster.run(node, "ha-web status --json --all --timeout 10; test $? -lt 2")))
+        seen.update(json.loads(cluster.run(node, ask)))
         return condition(seen)
 
     try:

@@ -9,7 +9,7 @@ import uuid
 
 import pytest
 from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs import health, membership, state
-from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs.layout import peer_id
+from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs.membership import peer_id
 from ansible_collections.lvs.ha_web.plugins.module_utils._shares.mounts import is_same_share
 
 BRICKS = [f"10.0.0.{number}:/b" for number in (1, 2, 3)]

@@ -7,7 +7,7 @@ from __future__ import annotations
 from types import MappingProxyType
 
 import pytest
-from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs.layout import peer_id
+from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs.membership import peer_id
 from ansible_collections.lvs.ha_web.plugins.plugin_utils._glusterfs.plan import Plan, options
 
 HOSTS = MappingProxyType({"a": "10.0.0.1", "b": "10.0.0.2", "c": "10.0.0.3"})

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 
 import pytest
 from ha_web.exporter.restarts import LOOP, Loops, daemons
-from ha_web.exporter.units import Units
+from ha_web.exporter.units import Units, looping_in
 from ha_web.status.steady import unsteady
 
 FOR_EVER = 10**9
@@ -75,7 +75,7 @@ def test_a_report_takes_the_loops_from_the_exporter_and_asks_for_no_counts(run):
     for systemd.now in range(0, 122, 2):
         recent = exporter.metrics(systemd.now)
     report = Units([systemd.name], lambda verb, *more: asked.append(verb) or systemd(verb, *more))
-    assert report.metrics(systemd.now, 0, recent) == recent
+    assert report.metrics(systemd.now, 0, looping_in(recent)) == recent
     assert (asked, "restarting" in recent.replace("ha_web_unit_restarting", "")) == (["list-units"], run == 1)
 
 

@@ -85,7 +85,7 @@ def signing_request(name: str, key: str) -> str:
     )
 
 
-def presents(address: str, port: int, host: str, pair: Pair) -> bool:
+def is_served(address: str, port: int, host: str, pair: Pair) -> bool:
     """Tell whether a server has this certificate. That needs no process, but does not give the chain."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE

@@ -63,7 +63,7 @@ class Renewal:
         for place, address in list(self._peers.items()):
             own = self._store.pairs[wanted.name]
             try:
-                if own and pairs.presents(address, wanted.port, wanted.host, own):
+                if own and pairs.is_served(address, wanted.port, wanted.host, own):
                     continue
                 pair = pairs.join(pairs.presented(address, wanted.port, wanted.host), self._keys.server)
             except pairs.SilentError:

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import json
 import subprocess
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from fnmatch import fnmatchcase
@@ -17,7 +18,7 @@ _SHORTEST_RUN_S = 15
 _OURS = ("ha-web-*.service", "prometheus*.service", "nfs*.service")
 # A worker may end after each job, and the scheduler says when one fails. An update is repeated until it is through.
 _BY_DESIGN = ("ha-web-worker@*", "ha-web-updates")
-_RESTART_MESSAGE = "5eb03494b6584870a536b337290809b3"
+_RESTARTS = ("journalctl", "--boot", "--output-fields=UNIT", "MESSAGE_ID=5eb03494b6584870a536b337290809b3", "_PID=1")
 
 
 class Daemon(NamedTuple):
@@ -61,11 +62,15 @@ def daemons(globs: Iterable[str], ask: Callable[..., str] = systemctl) -> Iterat
 
 def journal(name: str) -> list[float]:
     """Return when systemd has last restarted a unit."""
-    matches = (f"MESSAGE_ID={_RESTART_MESSAGE}", f"UNIT={name}.service", "_PID=1")
-    lines = printed("journalctl", "--boot", f"--lines={LOOP}", "--output=json", "--output-fields=UNIT", *matches)
+    lines = printed(*_RESTARTS, f"UNIT={name}.service", f"--lines={LOOP}", "--output=json")
     with suppress(ValueError, KeyError):
         return sorted(int(json.loads(line)["__MONOTONIC_TIMESTAMP"]) / 1e6 for line in lines.splitlines())
     return []
+
+
+def any_frequent() -> bool:
+    """Tell whether a first look could find a loop. The journal says that for less than systemd takes to show a unit."""
+    return max(Counter(printed(*_RESTARTS, "--lines=1000", "--output=cat").split()).values(), default=0) >= LOOP
 
 
 class Loops:

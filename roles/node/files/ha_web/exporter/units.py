@@ -14,12 +14,15 @@ from .restarts import Loops, daemons, properties, systemctl
 
 GRACE_S = 15.0  # a restart is no fault
 _CALM_S = 60  # between two looks at the counts of restarts, which are costly, while none has risen
-_LOOPING = re.compile(r'ha_web_unit_restarting\{unit="(.*)"\}')
 _SUFFIXES = (".service", ".socket", ".target", ".timer", ".mount", ".path")
 
 
 def glob_of(pattern: str) -> str:
     return pattern if pattern.endswith(_SUFFIXES) else f"{pattern}.service"
+
+
+def looping_in(metrics: str) -> set[str]:
+    return set(re.findall(r'ha_web_unit_restarting\{unit="(.*)"\}', metrics))
 
 
 class Units:
@@ -31,15 +34,16 @@ class Units:
         self.inactive_since: dict[str, float] = {}
         self._loops, self._due = Loops(), float("-inf")
 
-    def metrics(self, now: float, grace_s: float = GRACE_S, recent: str = "") -> str:
-        """Return the state of each unit that is in use. Loops are taken from ``recent`` metrics, if there are any."""
+    def metrics(self, now: float, grace_s: float = GRACE_S, looping: set[str] | None = None) -> str:
+        """Return the state of each unit that is in use. It looks for loops unless it is told which are ``looping``."""
         found = self._in_use()
         inactive = [pattern for pattern, (_name, active, _activating) in found.items() if not active]
         booting = (
             grace_s and inactive and self._ask("is-system-running").strip() in ("initializing", "starting", "stopping")
         )
         self.inactive_since = {one: now if booting else self.inactive_since.get(one, now) for one in inactive}
-        looping = set(_LOOPING.findall(recent)) if recent or booting else self._looping(now, bool(inactive))
+        if looping is None:
+            looping = set() if booting else self._looping(now, bool(inactive))
         samples = []
         for pattern, (name, active, _activating) in found.items():
             state = "running" if active else "starting" if now - self.inactive_since[pattern] < grace_s else "stopped"

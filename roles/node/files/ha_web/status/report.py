@@ -19,9 +19,9 @@ from ansible_collections.lvs.ha_web.plugins.module_utils._glusterfs import layou
 from ansible_collections.lvs.ha_web.plugins.module_utils._metrics import TEXTFILES, UNEXPORTED, gauge, metric, publish
 from ansible_collections.lvs.ha_web.plugins.module_utils._quarantine import FIGURES as QUARANTINE
 
-from ..exporter import clock, disks, notify
+from ..exporter import clock, disks, notify, restarts
 from ..exporter.states import PARTS, Known, RouterLine
-from ..exporter.units import Units
+from ..exporter.units import Units, looping_in
 from ..settings import Settings, load
 
 _FRESH_S = 8
@@ -63,6 +63,13 @@ def _file_systems() -> Iterator[str]:
                 )
 
 
+def _units(patterns: list[str]) -> str:
+    """To look for loops is dearer than all else in a report."""
+    recent = _textfile("disks", time.time() - 2 * disks.EVERY_S)
+    known = recent or not restarts.any_frequent()
+    return Units(patterns).metrics(time.monotonic(), grace_s=0, looping=looping_in(recent) if known else None)
+
+
 def _keepalived(director: Settings, addresses: dict[str, str]) -> str:
     """By its processes and the kernel's addresses. A router in the state FAULT looks like a backup."""
     known = Known(director, {"up": {part: bool(notify.teller(part)) for part in PARTS}})
@@ -101,8 +108,7 @@ def _certificates() -> str:
 
 
 def report(settings: Settings) -> Iterator[str]:
-    recent = _textfile("disks", time.time() - 2 * disks.EVERY_S)
-    yield Units(settings["units"]).metrics(time.monotonic(), grace_s=0, recent=recent)
+    yield _units(settings["units"])
     yield disks.read_only() + clock.text()
     yield from _file_systems()
     yield _certificates()
