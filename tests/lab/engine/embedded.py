@@ -129,6 +129,8 @@ def _boot(kernel: uml.Kernel, disk: Path, cores: list[int]) -> None:
     (RUN / "kernel").write_text(str(kernel), encoding="utf-8")
     namespace.make(NETNS, _NETWORK)
     more = [f"vec0:transport=tap,ifname={TAP},depth=128,gro=1", "umid=engine", f"uml_dir={RUN}/uml"]
+    # Once the journal has turned auditing on, every system call pays. With audit=0 each sudo would start ten modprobe.
+    more.append("systemd.mask=systemd-journald-audit.socket")
     command = uml.boot_command(kernel, f"{_COW},{disk}", preflight.guest_memory_mib(), *more)
     _processes.start("kernel", [*_IN_NETNS, *uml.pin(command, cores)], _CONSOLE)
     _processes.renice("kernel", ENGINE_NICENESS)

@@ -215,7 +215,6 @@ def boot_command(uml: Kernel, disk: str, memory_mib: int, *more: str) -> list[st
         "con0=null,fd:1",
         "con1=null",
         "quiet",
-        "audit=0",  # or every system call pays for it
         "seccomp=on",
         *more,
     ]

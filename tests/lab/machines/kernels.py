@@ -30,7 +30,8 @@ _PARAMETERS = (
 def user_mode(machine: Machine, kernel: uml.Kernel, core: int) -> list[str]:
     """Return the command that runs a machine under User-Mode Linux, which has neither AppArmor nor BPF for systemd."""
     card = f"vec0:transport=tap,ifname={machine.tap},depth=128,gro=1,mac={machine.mac}"
-    more = (card, f"umid={machine.name}", f"uml_dir={RUN}/uml")
+    # With auditing every system call takes longer.
+    more = (card, f"umid={machine.name}", f"uml_dir={RUN}/uml", "audit=0")
     return ["taskset", "-c", str(core), *uml.boot_command(kernel, str(machine.disk), MEMORY_MIB, *more)]
 
 
