@@ -176,6 +176,8 @@ def test_ca_that_is_down_takes_no_site_down_and_keeps_no_new_server_out(site: Si
     site.move("web", "host4")
     site.application["server_names"] = [WWW, ADDED]
     site.variables["acme_key_generation"] = 2
+    # An order must end within half a turn, or the next server repeats it. Four hosts on one processor need that long.
+    site.variables["acme_interval"] = 120
     orders = site.long.orders() + len([WWW, ADDED, SHOP, BELOW])
     with visitors(site.cluster, WWW) as visits:
         with site.long.down():
@@ -184,10 +186,11 @@ def test_ca_that_is_down_takes_no_site_down_and_keeps_no_new_server_out(site: Si
             wait_for("an answer of host4", lambda: "host4" in shown(visits, WWW), 60)
             assert len({one.serial for one in visits}) == 1
         site.is_well()
-        wait_for("the new certificate on all", lambda: visits[0].serial not in shown(visits, WWW).values(), 240)
+        wait_for("the new certificate on all", lambda: visits[0].serial not in shown(visits, WWW).values(), 480)
     # The names take turns.
-    wait_for("an order for each name", lambda: site.long.orders() >= orders, 240, every=5)
-    assert site.long.orders() == orders
+    wait_for("an order for each name", lambda: site.long.orders() >= orders, 480, every=5)
+    journals = [site.cluster.run(host, "journalctl -u ha-web-acme --since=-20min") for host in (*THREE, "host4")]
+    assert site.long.orders() == orders, "".join(journals)
     assert ASTRAY not in site.cluster.run("host2", "ls /var/lib/ha-web-acme/certificates")
 
 
