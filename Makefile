@@ -15,7 +15,7 @@ molecule molecule-all again soak release-check page-test test: export HA_WEB_TES
 FAILED = build/failures/$(SCENARIO)
 # Pure as well, but in a browser, or in promtool.
 PAGE_TESTS := tests/unit/roles/monitor/page tests/unit/roles/monitor/prometheus
-# The checks beside the scenarios. make test runs all but docs.
+# The checks beside the scenarios.
 QUICK := lint unit docs sanity page-test ee-test database-test
 WITH_ENGINE := engine-test integration
 # What makes the documentation; ansible-core is that of .venv.
@@ -90,7 +90,7 @@ lint: venv ## ansible-lint, yamllint, ruff, mypy, spelling, licences, changelog,
 	@.venv/bin/python tests/lint.py
 
 unit: venv ## the pure parts (5 minutes)
-	@.venv/bin/python -m pytest --numprocesses=auto tests/unit $(addprefix --ignore=,$(PAGE_TESTS))
+	@.venv/bin/python -m pytest --numprocesses=$$(($$(nproc) + 1)) tests/unit $(addprefix --ignore=,$(PAGE_TESTS))
 
 page-test: venv ## the monitor's page in a browser, its alerts in promtool (3 minutes)
 	@.venv/bin/python -m pytest $(PAGE_TESTS)
@@ -165,13 +165,14 @@ again: venv ## one test that has failed, its cluster deployed first where it is 
 soak: venv ## repeats, long runs and variants, in parts of about an hour: make soak PART=faults
 	@$(LAB) soak "$(PART)"
 
-release-check: venv ## all scenarios, and the soaks that guard data and promises; PART=list shows what has passed
+release-check: venv ## all scenarios, sanity, database-test, and the soaks that guard data and promises; PART=list shows what has passed
 	@$(LAB) release-check $(PART)
 
 test: venv ## all that must pass before a merge
 	@echo "unit tests and the engine's life, beside each other; each is shown when it has ended"
 	@$(MAKE) --no-print-directory --jobs=2 --output-sync=target unit engine-test
-	@$(LAB) lanes $(addprefix --without=,database pair rented roles web) $(filter-out unit engine-test docs,$(WITH_ENGINE) $(QUICK))
+	@$(LAB) lanes $(addprefix --without=,database pair rented roles web) \
+	  "database-test HA_WEB_RELEASE=bookworm" integration page-test lint ee-test
 
 jobs: venv ## as JSON, what the workflows run: the checks, all scenarios, all parts of soak
 	@$(LAB) jobs "$(QUICK)" "$(WITH_ENGINE)"

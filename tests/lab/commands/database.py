@@ -30,7 +30,7 @@ _TARGET = "database-test"
 
 def run(arguments: Sequence[str]) -> int:
     """Run the tests, with more ``arguments`` for pytest; return pytest's exit code."""
-    say(f"Debian {' and '.join(RELEASES)}, beside each other; each is shown when it has ended")
+    say(f"Debian {' beside '.join(RELEASES)}; each release is shown when it has ended")
     failures.path(_TARGET).unlink(missing_ok=True)
     with ThreadPoolExecutor() as beside:
         return max(beside.map(partial(_run, arguments), RELEASES))

@@ -33,7 +33,7 @@ from ..settings import APT_CACHE_PORT, BROWSER_PORT, BUILD, GUEST_MEMORY_MIB, RE
 # with short ones, and neither waits long for the other.
 UNTIMED = ("web", "default", "roles", "database", "forwarding", "ipvs")
 # Targets that need no engine and wait for nothing: they get the time in which both lanes wait.
-PATIENT = ("lint", "sanity", "ee-test")
+PATIENT = ("lint", "ee-test")
 LOGS = BUILD / "lanes"
 _NICENESS = 5
 _GRACE_S = 20  # for an interrupted job: Ansible ends what it has begun
@@ -113,7 +113,7 @@ def plans(targets: Sequence[str], scenarios: Sequence[str], machine: Machine) ->
 
 
 def _job(target: str, *variables: str) -> Job:
-    name = variables[0].partition("=")[2] if variables else target
+    name = variables[0].partition("=")[2] if variables and variables[0].startswith(("SCENARIO=", "PART=")) else target
     return Job(name, ["make", "--no-print-directory", target, *variables])
 
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # SPDX-FileCopyrightText: The lvs.ha_web authors
-"""What a release must pass: all scenarios, and the soaks that guard data and promises."""
+"""What a release must pass: all scenarios, the checks that make test shortens, and the soaks of data and promises."""
 
 from __future__ import annotations
 
@@ -34,6 +34,7 @@ def parts() -> dict[str, list[str]]:
     return {
         **{name: [sys.executable, "-m", "lab", "soak", *arguments] for name, arguments in _SOAKS.items()},
         **{name: ["make", "--no-print-directory", "molecule", f"SCENARIO={name}"] for name in scenarios},
+        **{name: ["make", "--no-print-directory", name] for name in ("database-test", "sanity")},
     }
 
 

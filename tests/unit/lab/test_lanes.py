@@ -24,7 +24,7 @@ ROOMY = Machine(cores=[0, 1], memory=20_000, foreign=False, running=False)
 
 
 def names(machine: Machine) -> list[list[list[str]]]:
-    plans = lanes.plans(["integration", "sanity"], SCENARIOS, machine)
+    plans = lanes.plans(["integration ARGS=-x", "lint"], SCENARIOS, machine)
     return [[[job.name for job in queue] for queue in plan.queues] for plan in plans]
 
 
@@ -38,13 +38,13 @@ def names(machine: Machine) -> list[list[list[str]]]:
     ],
 )
 def test_one_after_the_other_where_two_engines_have_no_room(machine: Machine) -> None:
-    assert names(machine) == [[["integration", "sanity", *SCENARIOS]]]
+    assert names(machine) == [[["integration", "lint", *SCENARIOS]]]
 
 
 @pytest.mark.parametrize("machine", [ROOMY, ROOMY._replace(memory=5_000, running=True)])
 def test_what_takes_times_has_the_first_engine(machine: Machine) -> None:
     shared = ["web", "default", "roles", "ipvs", "integration"]
-    assert names(machine) == [[["faults", "upgrade"], shared], [shared], [["sanity"]]]
+    assert names(machine) == [[["faults", "upgrade"], shared], [shared], [["lint"]]]
 
 
 def test_what_takes_no_times_is_there() -> None:

@@ -30,7 +30,7 @@ def test_chosen_test_brings_the_steps_of_its_own_site_along() -> None:
 
 
 def test_release_check_has_all_scenarios() -> None:
-    assert {*lanes.scenarios(), "stored"} <= release_check.parts().keys()
+    assert {*lanes.scenarios(), "stored", "database-test", "sanity"} <= release_check.parts().keys()
 
 
 def test_release_check_records_only_what_has_passed_on_a_commit(tmp_path, monkeypatch, capsys) -> None:
