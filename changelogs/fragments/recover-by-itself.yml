@@ -27,4 +27,4 @@ bugfixes:
   - A client of the database that was lost just before an answer kept its locks for a quarter of an hour, and so could
     shut a visitor out of a session. They are now free after 15 s.
   - The playbook ``status`` failed where a busy host took more than 10 s to report. It now waits 30 s.
-  - While the CA was out of reach, ``ha-web-acme`` kept a processor busy for seconds each minute.
+  - While the CA is out of reach, ``ha-web-acme`` starts fewer programs in each round.
