@@ -342,8 +342,11 @@ class Cluster:
         return self._said([node for node in (*self.directors, *self.web) if self.is_up(node)], script)
 
     def last_words(self) -> str:
-        """Return what keepalived said last on the directors, and how busy they are: short, for a summary."""
-        script = "cat /proc/loadavg; journalctl --unit=keepalived --no-pager --output=short-precise --lines=12"
+        """Return how busy the directors are, their tables, and what keepalived said last: short, for a summary."""
+        script = (
+            "cat /proc/loadavg; ipvsadm -Ln | head -n 12;"
+            " journalctl --unit=keepalived --no-pager --output=short-precise --lines=12"
+        )
         return self._said(self.directors, script)
 
     @contextmanager

@@ -10,25 +10,17 @@ import pytest
 from lab.cluster import Cluster
 from lab.measure import access_log, opcode_cache, outage
 from lab.measure.load import PATIENCE_S, Load
-from lab.report import wait_for
 
 CURL = "curl --silent --show-error --fail --max-time 5"
 
 
 @pytest.fixture(scope="module")
 def asked(cluster: Cluster) -> str:
-    """The path of PHP pages that every real server has served, and no request failed meanwhile.
-
-    In turn would be too much to ask: wlc spares a server of which it remembers connections that
-    an earlier fault has cut.
-    """
+    """The path of PHP pages that every real server has served, and no request failed meanwhile."""
     path = f"/?{uuid.uuid4().hex}"
     with Load(cluster, path) as load:
-        wait_for(
-            "an answer of every real server",
-            lambda: outage.read(load.samples(), PATIENCE_S).servers.keys() == set(cluster.real_servers),
-            60,
-        )
+        for server in cluster.real_servers:
+            load.wait_for_answer_of(server, 0, 60)
         load.stop()
         reading = outage.read(load.samples(), PATIENCE_S)
     assert not reading.failed, reading

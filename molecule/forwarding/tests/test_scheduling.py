@@ -10,6 +10,8 @@ import pytest
 from clients import MANY, MANY6, ask, servers_of, shares
 from lab.cluster import Cluster
 from lab.measure import ipvs_table
+from lab.node_program import NodeProgram
+from lab.report import wait_for
 from lab.settings import IN_NODES
 
 WEB = ["web1", "web2", "web3"]
@@ -42,12 +44,13 @@ def test_open_connections_are_in_proportion_to_the_weights(cluster: Cluster) -> 
     """wlc: each new one goes where there are the fewest for the weight."""
     director = cluster.the_holder()
     assert director
-    holding = cluster.stream(
-        cluster.client, ["python3", "-c", (IN_NODES / "hold.py").read_text(), "10.91.16.106", "80", "60", "30"]
-    )
-    pid = next(holding).strip()
+    held_open: list[str] = []
+    # The director has to hear that a connection is established before it chooses again.
+    arguments = ("10.91.16.106", 80, 60, 0.01, 30)
+    holder = NodeProgram(cluster, cluster.client, IN_NODES / "hold.py", arguments, held_open.append)
+    wait_for("the connections", lambda: held_open, 30)
     listed = cluster.run(director, "ipvsadm --list --numeric --tcp-service 10.91.16.106:80")
-    cluster.run(cluster.client, f"kill -KILL {pid}")
+    holder.end(30)
     held = {line.split()[1]: int(line.split()[4]) for line in listed.splitlines() if "Route" in line}
     assert sum(held.values()) == 60, listed
     for server, share in (("10.91.17.21:80", 10), ("10.91.17.22:80", 20), ("10.91.17.23:80", 30)):

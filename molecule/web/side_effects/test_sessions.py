@@ -12,6 +12,7 @@ import pytest
 from lab import playbook
 from lab.cluster import Cluster
 from lab.measure.load import Load
+from lab.measure.scheduling import wait_for_servers
 from lab.report import wait_for
 from lab.settings import REPO, SOAK
 
@@ -54,17 +55,14 @@ def page(cluster: Cluster) -> dict[str, str]:
 
 
 def pages_of_every_node(cluster: Cluster, nodes: list[str]) -> list[dict[str, str]]:
-    """Pages with the same cookie, until each of the nodes has served one.
-
-    For a director a connection that a client has let go of without a word weighs as much as 256 that have ended.
-    """
+    """Pages with the same cookie, until each of the nodes has served one."""
     seen: list[dict[str, str]] = []
 
     def all_have_served() -> bool:
         seen.extend(pages(cluster, 20))
         return {one["node"] for one in seen} >= set(nodes)
 
-    wait_for(f"pages of {' '.join(nodes)}", all_have_served, 60, every=0)
+    wait_for_servers(cluster, 80, f"pages of {' '.join(nodes)}", all_have_served, 60, every=0)
     return seen
 
 

@@ -2,28 +2,32 @@
 # SPDX-FileCopyrightText: The lvs.ha_web authors
 """Holds connections open; runs in the client node, on the standard library alone:
 
-    python3 hold.py ADDRESS PORT COUNT SECONDS
+    python3 hold.py ADDRESS PORT COUNT PAUSE SECONDS
 
-Opens them one after the other, prints its process id, and ends after SECONDS or when it is told to.
+Prints ``{"pid"}``, tries COUNT connections with a PAUSE after each, and prints how many are open. It ends SECONDS
+later, or when it is told to.
 """
 
 from __future__ import annotations
 
+import json
 import os
 import socket
 import sys
 import time
+from contextlib import suppress
 
 
 def main() -> None:
     """Run with the command line's arguments."""
-    address, port, count, seconds = sys.argv[1:]
+    address, port, count, pause, seconds = sys.argv[1:]
+    print(json.dumps({"pid": os.getpid()}), flush=True)
     held = []
     for _number in range(int(count)):
-        held.append(socket.create_connection((address, int(port)), 3.0))
-        # The director has to hear that it is established before it chooses again.
-        time.sleep(0.01)
-    print(os.getpid(), flush=True)
+        with suppress(OSError):
+            held.append(socket.create_connection((address, int(port)), 3.0))
+        time.sleep(float(pause))
+    print(len(held), flush=True)
     time.sleep(float(seconds))
 
 

@@ -14,6 +14,7 @@ from ..report import wait_for
 from ..settings import EXACT, REPO, SOAK
 from . import outage
 from .outage import Sample
+from .scheduling import wait_for_servers
 
 # Requests a second. The full rate takes up to half of the embedded engine's processor. Where another engine runs beside
 # it, that leaves no idle time, and late adverts look like faults. So only make up, soaks and benchmarks have it.
@@ -86,6 +87,7 @@ class Load:
         host: str = "",
         longest: float = _LONGEST_S,
     ) -> None:
+        self._cluster, self._port = cluster, port
         self._samples: list[Sample] = []
         self._rate = rate
         self._untimed = timeout is None
@@ -146,7 +148,7 @@ class Load:
             answers = (one.at for one in self.samples(since) if one.server == server)
             return next(answers, None)
 
-        return wait_for(f"an answer of {server}", answered, deadline, every=0.1)
+        return wait_for_servers(self._cluster, self._port, f"an answer of {server}", answered, deadline, every=0.1)
 
     def wait_until_quiet(self, seconds: float, deadline: float = 60) -> None:
         """Wait until no request of the last ``seconds`` failed."""

@@ -14,6 +14,7 @@ from ..cluster import Cluster
 from ..node_program import NodeProgram
 from ..report import wait_for
 from ..settings import REPO
+from .scheduling import wait_for_servers
 
 _PROGRAM = REPO / "tests/lab/in_nodes/visit_tls.py"
 _MOST = 10000  # requests
@@ -51,6 +52,10 @@ def visitors(cluster: Cluster, *names: str, path: str = "/") -> Iterator[list[Vi
 def served_by_all(cluster: Cluster, name: str, servers: Sequence[str], path: str = "/") -> str:
     """Return the serial number of the one valid certificate that all these servers show for a name."""
     with visitors(cluster, name, path=path) as visits:
-        wait_for(f"answers of {servers}", lambda: set(shown(visits, name)) >= set(servers) or visits[-1].error, 60)
+
+        def all_have_served() -> object:
+            return set(shown(visits, name)) >= set(servers) or visits[-1].error
+
+        wait_for_servers(cluster, 443, f"answers of {servers}", all_have_served, 60)
     (serial,) = {one.serial for one in visits}
     return serial

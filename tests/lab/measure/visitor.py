@@ -9,9 +9,11 @@ import shlex
 import uuid
 from collections.abc import Callable
 from dataclasses import dataclass
+from urllib.parse import urlsplit
 
 from ..cluster import Cluster
 from ..report import LabError, wait_for
+from .scheduling import wait_for_servers
 
 
 @dataclass(frozen=True)
@@ -59,7 +61,9 @@ class Visitor:
             answers.setdefault(answer.headers["x-served-by"], answer)
             return len(answers) >= len(self.cluster.web)
 
-        wait_for(f"an answer of each server to {path}", all_have_answered, 180)
+        url = urlsplit(self.url)
+        port = url.port or (443 if url.scheme == "https" else 80)
+        wait_for_servers(self.cluster, port, f"an answer of each server to {path}", all_have_answered, 180)
         return list(answers.values())
 
     def statuses(self, path: str = "/", *options: str) -> set[int]:
